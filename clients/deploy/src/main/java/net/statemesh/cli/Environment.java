@@ -15,9 +15,9 @@ import net.statemesh.machine.OperatingSystem;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What surrounds a command: variables, streams, and whether a person looks at them.
+ * The environment variables and standard streams of a command, and whether each stream is a terminal.
  *
- * @param home folder that holds {@code .statemesh}
+ * @param home the folder that contains {@code .statemesh}
  */
 @NullMarked // Its package is declared in clients/cli.
 public record Environment(
@@ -30,7 +30,7 @@ public record Environment(
         boolean outIsTerminal,
         boolean errIsTerminal) {
 
-    /** This process's own. Text is UTF-8 whatever the locale says. */
+    /** Returns the environment of this process. Output is UTF-8 regardless of the locale. */
     public static Environment ofProcess() {
         Map<String, String> variables = System.getenv();
         String home = variables.getOrDefault("HOME", System.getProperty("user.home"));
@@ -45,12 +45,12 @@ public record Environment(
                 isTerminal(2));
     }
 
-    /** Whether colours are welcome on standard output (no-color.org). */
+    /** Whether standard output may use colours (no-color.org). */
     public boolean colours() {
         return outIsTerminal && variables.getOrDefault("NO_COLOR", "").isEmpty() && movesCursor();
     }
 
-    /** Whether lines of progress on standard error can be drawn anew. */
+    /** Whether progress lines on standard error can be redrawn in place. */
     public boolean redrawsProgress() {
         return errIsTerminal && movesCursor();
     }
@@ -78,7 +78,7 @@ public record Environment(
             String target = Files.readSymbolicLink(link).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (IOException e) {
-            return false; // no /proc: plain output is right everywhere
+            return false; // Without /proc, plain output is the safe choice.
         }
     }
 }

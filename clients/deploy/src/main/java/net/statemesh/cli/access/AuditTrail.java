@@ -75,7 +75,7 @@ public record AuditTrail(ApiClient api, String namespace) {
                 .toList();
     }
 
-    /** Throws {@link ClientErrors#CONFLICT} if another writer interferes. Repeating the call is safe. */
+    /** Throws {@code ClientErrors.CONFLICT} if another writer interferes. Repeating the call is safe. */
     public void append(List<Entry> added) {
         Optional<JsonNode> current = api.find(path(CURRENT));
         List<Entry> all = Stream.concat(current.stream().flatMap(AuditTrail::entries), added.stream())

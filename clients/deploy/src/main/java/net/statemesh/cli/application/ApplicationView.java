@@ -11,12 +11,13 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 
 /**
- * What people see of an application. Read from the tree by hand: binding the whole object would cost every listing its start-up.
+ * The fields of an application that commands display. They are read from the JSON tree, because binding the whole
+ * object would slow the startup of every listing.
  *
- * @param id empty until the master gave one
- * @param phase empty until the master looked at it
+ * @param id empty until the master has assigned it
+ * @param phase empty until the master has reconciled the application
  * @param created RFC 3339, UTC
- * @param object as the API server sent it
+ * @param object the API server's response
  */
 public record ApplicationView(
         String name,
@@ -58,7 +59,7 @@ public record ApplicationView(
                 object);
     }
 
-    /** As {@link Application#wantedReplicas} has it. */
+    /** Follows {@link Application#wantedReplicas}. */
     private static int wanted(JsonNode object) {
         JsonNode spec = object.path("spec");
         int given = spec.path("replicas").asInt(1);
@@ -74,7 +75,9 @@ public record ApplicationView(
         return application.wantedReplicas();
     }
 
-    /** Word for a phase that is not there yet, too, and for one that a request would end. */
+    /**
+     * Returns the phase for display: Pending if there is none yet, and Asleep if a request would wake the application.
+     */
     public String phaseOrPending() {
         return phase.isEmpty() ? "Pending" : reason.equals(Reason.ASLEEP) ? Reason.ASLEEP : phase;
     }
@@ -83,7 +86,7 @@ public record ApplicationView(
         return readyReplicas + "/" + wantedReplicas;
     }
 
-    /** First URL; {@code -} when it is not reached from outside. */
+    /** Returns the first URL, or {@code -} if there is none. */
     public String url() {
         return urls.isEmpty() ? "-" : urls.getFirst();
     }

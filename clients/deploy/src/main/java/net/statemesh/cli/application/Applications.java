@@ -12,7 +12,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.text.Nearest;
 
-/** The applications of one project, by name, id or the start of one of them. */
+/** Looks up the applications of one project. */
 public final class Applications {
     private final ApiClient api;
     private final String project;
@@ -30,7 +30,10 @@ public final class Applications {
         return project;
     }
 
-    /** Sorted by name; an error where there is no such project, which the API lists as an empty one. */
+    /**
+     * Returns all applications, sorted by name. Throws if the project does not exist, which the API reports as an empty
+     * list.
+     */
     public List<ApplicationView> all() {
         List<ApplicationView> all = api.list(ApiPaths.applications(project)).stream()
                 .map(ApplicationView::of)
@@ -42,12 +45,11 @@ public final class Applications {
         return all;
     }
 
-    /** By its whole name, whether or not it is there. */
     public Optional<JsonNode> byName(String name) {
         return api.find(ApiPaths.application(project, name));
     }
 
-    /** By name, id, or a start of one of them that fits no other application. */
+    /** Finds an application by name, ID or a unique prefix of either. */
     public ApplicationView find(String nameOrId) {
         if (Hostnames.isDnsLabel(nameOrId)) {
             Optional<JsonNode> exact = byName(nameOrId);
@@ -70,7 +72,7 @@ public final class Applications {
         throw fitting.isEmpty() || nameOrId.isEmpty() ? unknown(nameOrId, all) : ambiguous(nameOrId, fitting);
     }
 
-    /** By its whole name or id: for commands that destroy. */
+    /** Finds an application by its full name or ID, for destructive commands. */
     public ApplicationView findExactly(String nameOrId) {
         ApplicationView found = find(nameOrId);
         if (found.name().equals(nameOrId) || found.id().equals(nameOrId)) {
@@ -91,7 +93,7 @@ public final class Applications {
     private static StateMeshException ambiguous(String start, List<ApplicationView> fitting) {
         return new StateMeshException(
                 ClientErrors.NOT_FOUND,
-                "'" + start + "' fits " + fitting.size() + " applications.",
+                "'" + start + "' matches " + fitting.size() + " applications.",
                 fitting.stream().map(app -> app.name() + " (" + app.id() + ")").toList(),
                 List.of("type more of the name"));
     }

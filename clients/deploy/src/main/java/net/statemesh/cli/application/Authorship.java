@@ -18,7 +18,7 @@ public final class Authorship {
         object.withObject("/metadata/annotations").put(Annotations.CHANGED_BY, new SelfReviews(api).name());
     }
 
-    /** What is shown to people as their own manifest does not have it. */
+    /** Removes the author annotations, for showing a manifest as the user's own. */
     public static void unsign(ObjectNode object) {
         ObjectNode metadata = object.withObject("/metadata");
         ObjectNode annotations = metadata.withObject("/annotations");

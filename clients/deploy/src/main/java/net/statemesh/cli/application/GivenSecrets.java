@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.cli.client.ApiPaths;
 
-/** The Secrets that {@code --secret} and compose files make. Each content has one of its own, so that a change is a release, and a rollback finds the old one. */
+/**
+ * Manages the Secrets that {@code --secret} and compose files create. Each content gets its own Secret, so that a
+ * change is a new release and a rollback finds the old content.
+ */
 public final class GivenSecrets {
     private static final String LABEL = ApiGroup.GROUP + "/given-to";
 
@@ -26,7 +29,10 @@ public final class GivenSecrets {
         this.application = application;
     }
 
-    /** Changes nothing. The name is random: a hash would let its readers guess the content. */
+    /**
+     * Returns the name of a Secret with this content; {@link #write} creates it if it is new. The name is random,
+     * because a hash would let readers guess the content.
+     */
     public String place(Map<String, byte[]> contents) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         contents.forEach((key, content) -> data.put(key, Base64.getEncoder().encodeToString(content)));

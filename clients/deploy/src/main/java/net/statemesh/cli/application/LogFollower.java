@@ -17,8 +17,8 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Changes;
 
 /**
- * Follows the logs of all replicas: a reader for each container, which goes on after a restart where the last run ended; a watch brings
- * readers for replicas that come later.
+ * Follows the logs of all replicas. Each container has a reader on a virtual thread, which resumes after a restart or a
+ * broken stream. The calling thread watches the pods and starts readers for new replicas.
  */
 public final class LogFollower {
     private static final Duration WATCH_SLICE = Duration.ofHours(1);
@@ -31,7 +31,9 @@ public final class LogFollower {
     private final Consumer<Logs.Line> print;
     private final Set<String> followed = ConcurrentHashMap.newKeySet();
 
-    /** {@code query} is for the first request of each container; {@code print} is called by many threads. */
+    /**
+     * Creates a follower. {@code query} applies until a container's first line, and {@code print} must be thread-safe.
+     */
     public LogFollower(Logs logs, Supplier<List<Logs.Source>> sources, String query, Consumer<Logs.Line> print) {
         this.logs = logs;
         this.sources = sources;
@@ -39,7 +41,7 @@ public final class LogFollower {
         this.print = print;
     }
 
-    /** Until this thread is interrupted. */
+    /** Follows the logs until this thread is interrupted. */
     public void follow(ApiClient api, String pods) {
         long pauseNanos = FIRST_PAUSE_NANOS;
         while (!Thread.currentThread().isInterrupted()) {
@@ -59,7 +61,7 @@ public final class LogFollower {
                 }
             } catch (StateMeshException e) {
                 if (followed.isEmpty()) {
-                    throw e; // nothing could be followed at all: say why
+                    throw e; // No log is being followed, so report the error.
                 }
             }
             LockSupport.parkNanos(pauseNanos);
@@ -75,7 +77,7 @@ public final class LogFollower {
         }
     }
 
-    /** Until the replica is gone. */
+    /** Reads one container's log until its replica is gone. */
     private void read(Logs.Source first) {
         LogPosition position = new LogPosition();
         Optional<Logs.Source> source = Optional.of(first);
@@ -95,7 +97,7 @@ public final class LogFollower {
                         .filter(one -> one.label().equals(first.label()))
                         .findFirst();
             } catch (StateMeshException e) {
-                // the container waits, or the node is away for a moment: asked again
+                // The container is waiting, or the node is briefly unavailable. Retry.
             }
             pauseNanos = anyNew.get() ? FIRST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
             LockSupport.parkNanos(pauseNanos);

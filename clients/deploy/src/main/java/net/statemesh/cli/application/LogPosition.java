@@ -10,11 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How far a log was followed, so that reading goes on there after the stream has ended, without a line lost or twice. Servers go back to a
- * whole second ({@code sinceTime}), and the times of a container's two streams are not in order: lines are told apart by time and text.
+ * Tracks how far a log was read, so that a new stream resumes without losing or repeating a line. {@code sinceTime} has
+ * whole seconds, and the timestamps of stdout and stderr interleave out of order. The stream therefore restarts a
+ * little earlier, and repeated lines are recognised by timestamp and text hash.
  */
 final class LogPosition {
-    /** By how much the time of a line may lie before that of an earlier one. */
+    /** How far a line's timestamp may precede that of an earlier line. */
     private static final Duration DISORDER = Duration.ofSeconds(1);
 
     private static final int MAX_REMEMBERED = 200_000;
@@ -23,20 +24,19 @@ final class LogPosition {
     private final Map<Mark, Integer> repeated = new HashMap<>();
     private Instant latest = Instant.MIN;
 
-    /** One line that was shown. */
     private record Mark(Instant at, int text) {}
 
-    /** Where to read on from; {@link Instant#MIN} before the first line. What comes next begins with lines that were shown. */
+    /** Starts a new stream and returns its start time, or {@link Instant#MIN} before the first line. */
     Instant resume() {
         repeated.clear();
         recent.forEach(mark -> repeated.merge(mark, 1, Integer::sum));
         return from();
     }
 
-    /** Whether a line was not shown before. */
+    /** Records a line, and returns whether it is new. */
     boolean advance(Logs.Line line) {
         if (line.at().equals(Instant.MIN)) {
-            return true; // a word of the server's, without a time
+            return true; // A message from the server has no timestamp.
         }
         Mark mark = new Mark(line.at(), line.text().hashCode());
         Integer left = repeated.remove(mark);

@@ -7,13 +7,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Cuts a log into its lines. Only a line feed ends one: a carriage return is part of the text, as programs that show progress write it. */
+/** Splits a log at line feeds. A carriage return inside a line is kept, because progress displays use it. */
 final class LogStream {
     private static final int CHUNK_BYTES = 32 << 10;
 
     private LogStream() {}
 
-    /** Hands over each line without its end until the stream ends. */
+    /** Passes on each line without its terminator until the stream closes. */
     static void lines(InputStream in, Consumer<String> to) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
         ByteArrayOutputStream line = new ByteArrayOutputStream();

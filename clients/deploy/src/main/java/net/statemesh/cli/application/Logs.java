@@ -15,17 +15,17 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 
-/** Log lines of an application's replicas. */
+/** Reads the logs of an application's replicas. */
 public final class Logs {
     private final ApiClient api;
     private final String project;
 
     /**
-     * One line.
+     * One log line.
      *
-     * @param at {@link Instant#MIN} where it has no time
-     * @param time the same as the node wrote it, in RFC 3339
-     * @param source replica, and container where there are several
+     * @param at {@link Instant#MIN} if it has no timestamp
+     * @param time the timestamp as the node wrote it, in RFC 3339
+     * @param source the replica, and the container if there are several
      */
     public record Line(Instant at, String time, String source, String text) {
         static Line withoutTime(String source, String text) {
@@ -36,10 +36,10 @@ public final class Logs {
     /**
      * One container of one replica.
      *
-     * @param running and not about to end
+     * @param running whether it is running and its pod is not terminating
      */
     public record Source(String pod, String container, boolean only, int restarts, boolean running) {
-        /** The same for every run of the container. */
+        /** Returns a name that is stable across restarts. */
         public String label() {
             return only ? pod : pod + "/" + container;
         }
@@ -50,7 +50,7 @@ public final class Logs {
         this.project = project;
     }
 
-    /** Containers of all replicas, those that ended included, by name. */
+    /** Returns the containers of all replicas, including exited ones, sorted by name. */
     public List<Source> sources(String application) {
         List<Source> sources = new ArrayList<>();
         for (JsonNode pod : api.list(ApiPaths.replicas(project, application))) {
@@ -71,7 +71,10 @@ public final class Logs {
         return sources;
     }
 
-    /** The last lines of one replica, or of the first one that has any; of its previous run when it restarted. */
+    /**
+     * Returns the last lines of {@code replica} or, if that is empty, of the first replica that has any. Falls back to
+     * the log from before a restart.
+     */
     public List<String> last(String application, String replica, int lines) {
         try {
             for (Source source : sources(application)) {
@@ -96,14 +99,13 @@ public final class Logs {
         }
     }
 
-    /** Lines of one container; as many as {@code query} allows. */
     public List<Line> read(Source source, String query) {
         List<Line> lines = new ArrayList<>();
         follow(source, query, lines::add);
         return lines;
     }
 
-    /** Hands over each line as it comes until the stream ends. */
+    /** Passes on each line as it arrives, until the stream closes. */
     public void follow(Source source, String query, Consumer<Line> to) {
         String path = ApiPaths.pod(project, source.pod()) + "/log?timestamps=true&container="
                 + ApiPaths.encode(source.container()) + query;

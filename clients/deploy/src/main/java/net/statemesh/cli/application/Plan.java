@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import net.statemesh.api.application.EnvVariable;
 
 /**
- * What a deploy changes. Pure.
+ * The difference that a deploy makes to a spec.
  *
- * @param changes lines for people; empty when everything is as asked for
+ * @param changes lines for display; empty if nothing changes
  */
 public record Plan(Kind kind, List<String> changes) {
     private static final int MAX_LINES = 40;
     private static final int MAX_VALUE_CHARS = 60;
-    /** What has its default, or follows from the rest, is not worth a line in the plan of something new. */
+    /** Fields that usually have a default or derived value, and are omitted for a new application. */
     private static final Pattern USUAL =
             Pattern.compile("^(containers\\[[^]]*]\\.(name|ports.*\\.protocol|readinessProbe\\..*)"
                     + "|entrypoints.*\\.(path|pathType)|stopped|terminationGracePeriodSeconds|updateStrategy)$");
@@ -27,14 +27,13 @@ public record Plan(Kind kind, List<String> changes) {
     private static final Pattern EXPANDED = Pattern.compile(
             "(^(initC|c)ontainers\\[[^]]*]|^releaseCommand|^schedules\\[[^]]*]\\.run)\\.(env\\[[^]]*]\\.value|(command|args)\\[\\d+])$");
 
-    /** What happens to the object. */
     public enum Kind {
         CREATED,
         UPDATED,
         UNCHANGED
     }
 
-    /** Compares specs; {@code before} is absent where there is no application of the name yet. */
+    /** Compares two specs. {@code before} is empty for a new application. */
     public static Plan between(Optional<JsonNode> before, JsonNode after) {
         Map<String, String> old = new TreeMap<>();
         before.ifPresent(tree -> flatten("", tree, old));
@@ -85,7 +84,10 @@ public record Plan(Kind kind, List<String> changes) {
         return shown(was, at) + " → " + shown(value, at);
     }
 
-    /** Lists whose items have names are keyed by them, so that an insertion is no change of everything behind it. */
+    /**
+     * Flattens a tree into paths. Named list items are keyed by name, so that an insertion does not change all later
+     * items.
+     */
     private static void flatten(String path, JsonNode node, Map<String, String> into) {
         if (node.isObject()) {
             node.properties()
@@ -109,7 +111,7 @@ public record Plan(Kind kind, List<String> changes) {
         return at;
     }
 
-    /** Of a long value the part around {@code at}. */
+    /** Shortens a long value to the part around {@code at}. */
     private static String shown(String value, int at) {
         if (value.length() <= MAX_VALUE_CHARS) {
             return value;

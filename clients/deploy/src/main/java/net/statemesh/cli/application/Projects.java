@@ -20,7 +20,7 @@ public final class Projects {
 
     private Projects() {}
 
-    /** Throws an error with the nearest name where there is no such project. */
+    /** Throws, suggesting a similar name, if the project does not exist. */
     public static void require(ApiClient api, String name) {
         if (!exists(api, name)) {
             throw unknown(api, name);

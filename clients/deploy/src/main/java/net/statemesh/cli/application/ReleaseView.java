@@ -13,16 +13,16 @@ import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReleaseStatus;
 
 /**
- * One release as people see it.
+ * The fields of a release that commands display.
  *
- * @param changes against the release before it; empty for the oldest that is kept
- * @param by who made it; {@code -} when the cluster does not tell
+ * @param changes relative to the previous release; empty for the oldest that is kept
+ * @param by its author, or {@code -} if unknown
  */
 public record ReleaseView(
         long number, ReleaseStatus status, ApplicationSpec template, List<String> changes, String by, String created) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Newest first. */
+    /** Returns the releases, newest first. */
     public static List<ReleaseView> all(List<JsonNode> objects) {
         List<JsonNode> sorted = objects.stream()
                 .sorted(Comparator.comparingLong(ReleaseView::numberOf))
@@ -57,7 +57,7 @@ public record ReleaseView(
         return template.containers().getFirst().image();
     }
 
-    /** {@code RolledBack: CrashLooping}. */
+    /** Returns a text such as {@code RolledBack: CrashLooping}. */
     public String state() {
         String state = Words.of(status.state());
         return status.state() == ReleaseState.ROLLED_BACK && status.failure() != null
@@ -65,7 +65,7 @@ public record ReleaseView(
                 : state;
     }
 
-    /** The first change, and how many more. */
+    /** Returns the first change and the number of further ones. */
     public String changed() {
         if (changes.isEmpty()) {
             return "-";

@@ -18,10 +18,22 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 
-/** Follows one change of an application until it is reached, hopeless or out of time. */
+/**
+ * Waits until one change of an application succeeds, fails or times out. It only reads: the master performs the rollout
+ * and any rollback, and continues if this client exits.
+ *
+ * <p>{@link ObjectStates} lists and watches the Application, and retries while the API server is unavailable.
+ * {@link RolloutVerdict} classifies each status, and ignores one that predates the change's generation. Success returns
+ * the application. A failure or rollback throws at once, with the reason and, if a container ran, its last log lines.
+ * Otherwise the wait continues, and the last verdict supplies the cause for a timeout. A closed port, a failing probe
+ * or a tolerated crash loop is reported as the failure only at the timeout, because the replica may still be starting.
+ *
+ * <p>The methods block, and call the listener on the calling thread. The only other thread reads the watch. Each call
+ * keeps its state in local variables.
+ */
 public final class Rollout {
     private static final int LOG_LINES = 20;
-    /** The cause itself; its log lines come below. */
+    /** Only the first line states the cause. The log lines are quoted separately. */
     private static final int MAX_CAUSE_LINES = 1;
 
     private final Applications applications;
@@ -33,7 +45,11 @@ public final class Rollout {
         this(applications, listener, 0);
     }
 
-    /** @param toleratedRestarts so often a replica may end before that counts as failure: what it needs may still be starting */
+    /**
+     * Creates a rollout that tolerates crashes while an application's dependencies may still be starting.
+     *
+     * @param toleratedRestarts the restart count of a replica at which a crash loop counts as a failure
+     */
     public Rollout(Applications applications, DeployListener listener, int toleratedRestarts) {
         this.toleratedRestarts = toleratedRestarts;
         this.applications = applications;
@@ -41,7 +57,10 @@ public final class Rollout {
         this.logs = new Logs(applications.api(), applications.project());
     }
 
-    /** The application as it is when it got to {@code wanted}; throws when it does not. */
+    /**
+     * Waits until the master has observed {@code generation} and the phase is {@code wanted}, and returns the
+     * application. Throws if the change fails, is rolled back or times out, or if the application is deleted.
+     */
     public ApplicationView await(String name, long generation, Phase wanted, Duration timeout) {
         AtomicReference<RolloutVerdict.Underway> last =
                 new AtomicReference<>(new RolloutVerdict.Underway("the zone has not responded yet"));
@@ -60,7 +79,7 @@ public final class Rollout {
                             JsonNode object = state.orElseThrow(() -> gone(name));
                             latest.set(object);
                             ApplicationStatus status = Statuses.status(object);
-                            RolloutVerdict verdict = patiently(RolloutVerdict.of(status, generation, wanted), status);
+                            RolloutVerdict verdict = tolerateRestarts(RolloutVerdict.of(status, generation, wanted), status);
                             seen.set(status);
                             if (status.observedGeneration() >= generation) {
                                 listener.replicas(status.replicaStatuses());
@@ -77,11 +96,11 @@ public final class Rollout {
                         },
                         MountProgress.INTERVAL,
                         showMounts)
-                .orElseThrow(() -> outOfTime(
+                .orElseThrow(() -> timedOut(
                         name, wanted, timeout, Objects.requireNonNull(last.get()), Objects.requireNonNull(seen.get())));
     }
 
-    private RolloutVerdict patiently(RolloutVerdict verdict, ApplicationStatus status) {
+    private RolloutVerdict tolerateRestarts(RolloutVerdict verdict, ApplicationStatus status) {
         return verdict instanceof RolloutVerdict.Failed failed
                         && failed.reason().equals(Reason.CRASH_LOOPING)
                         && status.replicaStatuses().stream().allMatch(replica -> replica.restarts() < toleratedRestarts)
@@ -90,7 +109,7 @@ public final class Rollout {
                 : verdict;
     }
 
-    /** Waits until an application is gone. */
+    /** Waits until the application no longer exists, and throws on timeout. */
     public void awaitGone(String name, Duration timeout) {
         boolean gone = states(name)
                 .await(timeout, state -> state.isEmpty() ? Optional.of(true) : Optional.empty())
@@ -192,7 +211,7 @@ public final class Rollout {
         };
     }
 
-    private StateMeshException outOfTime(
+    private StateMeshException timedOut(
             String name, Phase wanted, Duration timeout, RolloutVerdict.Underway last, ApplicationStatus status) {
         if (last.otherwise().isPresent()) {
             return failure(name, last.otherwise().get(), status);

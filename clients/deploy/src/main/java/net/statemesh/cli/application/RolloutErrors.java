@@ -6,7 +6,7 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** Why a change of an application did not come to serve. */
+/** The error codes of failed rollouts. */
 public class RolloutErrors {
     public static final ErrorCode IMAGE_PULL_FAILED = new ErrorCode("SM-ROLLOUT-001", ErrorKind.PLATFORM);
     public static final ErrorCode CRASHED = new ErrorCode("SM-ROLLOUT-002", ErrorKind.PLATFORM);
@@ -19,22 +19,19 @@ public class RolloutErrors {
     public static final ErrorCode OUT_OF_MEMORY = new ErrorCode("SM-ROLLOUT-009", ErrorKind.PLATFORM);
     public static final ErrorCode NOT_STARTED = new ErrorCode("SM-ROLLOUT-010", ErrorKind.PLATFORM);
     public static final ErrorCode FAILED = new ErrorCode("SM-ROLLOUT-011", ErrorKind.PLATFORM);
-    /** Somebody deleted the application meanwhile. */
+    /** The application was deleted during the rollout. */
     public static final ErrorCode GONE = new ErrorCode("SM-ROLLOUT-012", ErrorKind.USER);
-    /** There is no such release to go back to. */
+    /** The rollback target does not exist. */
     public static final ErrorCode NO_RELEASE = new ErrorCode("SM-ROLLOUT-013", ErrorKind.USER);
-    /** It runs, but its probe fails. */
+    /** The container runs, but did not become ready. */
     public static final ErrorCode NOT_READY = new ErrorCode("SM-ROLLOUT-014", ErrorKind.PLATFORM);
-    /** Its project may not have so high a priority. */
     public static final ErrorCode PRIORITY_NOT_ALLOWED = new ErrorCode("SM-ROLLOUT-015", ErrorKind.USER);
-    /** The command that comes before a release did not end well. */
     public static final ErrorCode RELEASE_COMMAND_FAILED = new ErrorCode("SM-ROLLOUT-019", ErrorKind.PLATFORM);
-    /** Not within the time given. */
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-ROLLOUT-020", ErrorKind.TIMEOUT);
 
     protected RolloutErrors() {}
 
-    /** The code for a reason that waiting does not cure; FAILED for a reason that has none of its own. */
+    /** Returns the code for a failure reason, or {@link #FAILED} if it has no specific code. */
     public static ErrorCode forReason(String reason) {
         return switch (reason) {
             case Reason.IMAGE_PULL_FAILED -> IMAGE_PULL_FAILED;

@@ -16,10 +16,10 @@ import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.application.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
-/** What a status says about one change of an application. Pure. */
+/** The outcome of one change of an application, as a pure function of its status. */
 sealed interface RolloutVerdict {
-    /** Reasons that waiting does not cure. */
-    Set<String> HOPELESS = Set.of(
+    /** Reasons that waiting does not resolve. */
+    Set<String> TERMINAL = Set.of(
             Reason.IMAGE_PULL_FAILED,
             Reason.CRASH_LOOPING,
             Reason.UNSCHEDULABLE,
@@ -33,14 +33,16 @@ sealed interface RolloutVerdict {
             Reason.RELEASE_COMMAND_FAILED,
             Reason.CONTAINER_NOT_STARTED);
 
-    /** An application that loads for minutes looks like this: how long it may take is for the caller to say. */
+    /**
+     * Reasons that a slowly starting application also shows. The caller's timeout decides when they count as failures.
+     */
     Set<String> MAY_BE_STARTING = Set.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED);
 
     /**
-     * It may still come.
+     * The change may still succeed.
      *
-     * @param cause what stands in the way as far as known
-     * @param otherwise why it failed, if it has had time enough
+     * @param cause what it is waiting for, as far as known
+     * @param otherwise the failure to report if the wait times out
      */
     record Underway(String cause, Optional<Failed> otherwise) implements RolloutVerdict {
         Underway(String cause) {
@@ -48,8 +50,8 @@ sealed interface RolloutVerdict {
         }
     }
 
-    /** Of these, those that are no fault of a release, so that the master does not go back to another one soon. */
-    Set<String> NOT_ITS_FAULT = Set.of(
+    /** The terminal reasons that the release did not cause, so that the master does not roll back promptly. */
+    Set<String> NOT_CAUSED_BY_RELEASE = Set.of(
             Reason.UNSCHEDULABLE,
             Reason.QUOTA_EXCEEDED,
             Reason.OUT_OF_FUNDS,
@@ -57,24 +59,24 @@ sealed interface RolloutVerdict {
             Reason.HOST_TAKEN,
             Reason.INVALID);
 
-    /** It is as it was asked for. */
+    /** The application has reached the wanted phase. */
     record Reached(List<String> urls) implements RolloutVerdict {}
 
     /**
-     * It will not come without a change.
+     * The change cannot succeed without the user's action.
      *
-     * @param replica pod that shows it; empty where none does
+     * @param replica the pod that shows the failure, or empty
      */
     record Failed(String reason, String message, String replica) implements RolloutVerdict {}
 
-    /** It did not come up, and an earlier release took its place. */
+    /** The release failed, and the master restored an earlier one. */
     record RolledBack(ReleaseFailure failure) implements RolloutVerdict {}
 
     /**
-     * Judges a status.
+     * Classifies a status. Replicas of other revisions are ignored.
      *
-     * @param generation of the object that was written
-     * @param wanted phase that the change is to end in
+     * @param generation the generation that the change wrote
+     * @param wanted the phase that completes the change
      */
     static RolloutVerdict of(ApplicationStatus status, long generation, Phase wanted) {
         if (status.observedGeneration() < generation) {
@@ -94,18 +96,18 @@ sealed interface RolloutVerdict {
         if (refused.isPresent()) {
             return new Failed(refused.get().reason(), text(refused.get().message()), "");
         }
-        Set<String> hopelessReasons = hasFallback(status) ? NOT_ITS_FAULT : HOPELESS;
-        Optional<ReplicaStatus> hopeless = ofThisRevision(status).stream()
+        Set<String> terminalReasons = hasFallback(status) ? NOT_CAUSED_BY_RELEASE : TERMINAL;
+        Optional<ReplicaStatus> failing = ofThisRevision(status).stream()
                 .filter(replica -> (replica.state() == ReplicaState.CRASH_LOOPING && !hasFallback(status))
-                        || hopelessReasons.contains(text(replica.reason())))
+                        || terminalReasons.contains(text(replica.reason())))
                 .findFirst();
-        if (hopeless.isPresent() && wanted == Phase.SERVING) {
-            ReplicaStatus replica = hopeless.get();
+        if (failing.isPresent() && wanted == Phase.SERVING) {
+            ReplicaStatus replica = failing.get();
             String reason = replica.reason() == null ? Reason.CRASH_LOOPING : replica.reason();
             return new Failed(reason, text(replica.message()), replica.name());
         }
         Optional<Condition> serving = status.condition(ConditionTypes.SERVING)
-                .filter(condition -> !condition.holds() && hopelessReasons.contains(condition.reason()));
+                .filter(condition -> !condition.holds() && terminalReasons.contains(condition.reason()));
         Optional<Failed> starting = ofThisRevision(status).stream()
                 .filter(replica -> MAY_BE_STARTING.contains(text(replica.reason())))
                 .map(replica -> new Failed(text(replica.reason()), text(replica.message()), replica.name()))
@@ -120,7 +122,7 @@ sealed interface RolloutVerdict {
         return new Underway(causeOf(status), starting);
     }
 
-    /** Then the master judges, and goes back. */
+    /** Whether there is a release to roll back to. If so, the master decides when the new release has failed. */
     private static boolean hasFallback(ApplicationStatus status) {
         return status.release() != null && status.release().fallback() != null;
     }

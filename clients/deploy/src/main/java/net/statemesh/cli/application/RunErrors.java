@@ -5,13 +5,13 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** Why a run has no exit code of its own to end with. */
+/** The error codes of runs that did not finish with their own exit code. */
 public class RunErrors {
-    /** Its node died or ended it, its pod was taken away, or it ran out of memory. */
+    /** The run lost its node or pod, or ran out of memory. */
     public static final ErrorCode LOST = new ErrorCode("SM-RUN-001", ErrorKind.PLATFORM);
-    /** Somebody cancelled or deleted it. */
+    /** The run was cancelled or deleted. */
     public static final ErrorCode CANCELLED = new ErrorCode("SM-RUN-002", ErrorKind.USER);
-    /** It did not begin, or did not end, within its time limit. */
+    /** The run did not start or complete within its time limit. */
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-RUN-003", ErrorKind.TIMEOUT);
 
     protected RunErrors() {}

@@ -8,7 +8,7 @@ import java.util.Objects;
 import net.statemesh.api.run.RunSpec;
 import net.statemesh.api.run.RunStatus;
 
-/** A run as people see it. */
+/** The fields of a run that commands display. */
 public record RunView(String name, String created, RunSpec spec, RunStatus status) {
     public static RunView of(JsonNode object) {
         return new RunView(
@@ -30,7 +30,7 @@ public record RunView(String name, String created, RunSpec spec, RunStatus statu
         return Objects.requireNonNullElse(status.message(), "");
     }
 
-    /** Without its variables, which may be secret. */
+    /** Returns the run as JSON, without its variables, which may be secret. */
     public ObjectNode document() {
         ObjectMapper json = new ObjectMapper();
         ObjectNode document = json.createObjectNode()

@@ -25,14 +25,17 @@ import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.text.Nearest;
 import org.jspecify.annotations.Nullable;
 
-/** The runs of one project. */
+/** Lists and follows the runs of one project. */
 public record Runs(ApiClient api, String project) {
-    /** For a zone whose master is away: it would have ended the run long before. */
+    /** Added to a run's timeout. It only elapses if the master, which enforces that timeout, is unavailable. */
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(2);
 
-    /** Without its spec. One of an application ends and goes with that, since it has its secrets and stands behind its walls. */
+    /**
+     * Returns a Run without a spec. An application owns its runs, so that they are deleted with it, because they use
+     * its Secrets and network policy.
+     */
     public static ObjectNode manifest(@Nullable ApplicationView application) {
         ObjectNode run = JsonNodeFactory.instance
                 .objectNode()
@@ -51,7 +54,7 @@ public record Runs(ApiClient api, String project) {
         return run;
     }
 
-    /** Newest first. */
+    /** Returns the runs, newest first. */
     public List<RunView> all() {
         return api.list(ApiPaths.runs(project)).stream()
                 .map(RunView::of)
@@ -73,7 +76,7 @@ public record Runs(ApiClient api, String project) {
                         List.of("statemesh runs list")));
     }
 
-    /** Passes on its output as it comes, each line once, also when the connection breaks; gives the command's exit code. */
+    /** Streams a run's output and returns its exit code. Each line is passed on once, even if the connection breaks. */
     public int follow(RunView first, DeployListener listener, Consumer<String> output) {
         RunView run = awaitStart(first, listener);
         LogPosition position = new LogPosition();
@@ -88,25 +91,25 @@ public record Runs(ApiClient api, String project) {
 
     private RunView awaitStart(RunView run, DeployListener listener) {
         Set<String> said = new HashSet<>(Set.of(""));
-        Duration patience = GRACE.plusSeconds(run.spec().timeoutSeconds());
-        return await(run.name(), patience, now -> {
+        Duration timeout = GRACE.plusSeconds(run.spec().timeoutSeconds());
+        return await(run.name(), timeout, now -> {
                     boolean waits = now.status().phase() == RunPhase.PENDING;
                     if (waits && said.add(now.why())) {
-                        listener.progress("  it waits: " + now.why());
+                        listener.progress("  waiting: " + now.why());
                     }
                     return !waits;
                 })
                 .orElseThrow(() -> new StateMeshException(
                         RunErrors.TIMEOUT,
-                        "The zone has not started '" + run.name() + "' within " + patience.toSeconds() + " s.",
+                        "The zone has not started '" + run.name() + "' within " + timeout.toSeconds() + " s.",
                         List.of(),
                         List.of("statemesh status", "statemesh runs cancel " + run.name())));
     }
 
-    public Optional<RunView> await(String name, Duration patience, Predicate<RunView> wanted) {
+    public Optional<RunView> await(String name, Duration timeout, Predicate<RunView> wanted) {
         return new ObjectStates(api, ApiPaths.runs(project), name)
                 .await(
-                        patience,
+                        timeout,
                         state -> Optional.of(RunView.of(state.orElseThrow(() -> new StateMeshException(
                                         RunErrors.CANCELLED,
                                         "'" + name + "' was deleted meanwhile.",
@@ -136,7 +139,7 @@ public record Runs(ApiClient api, String project) {
         }
     }
 
-    /** A kubelet that ends a pod at its deadline, as for a cancelled run, may never tell the exit code. */
+    /** A kubelet that terminates a pod at its deadline, as for a cancelled run, may never report the exit code. */
     private static boolean mayHaveOutput(RunStatus status) {
         return !status.phase().isOver()
                 || status.exitCode() != null

@@ -11,7 +11,7 @@ import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientErrors;
 
-/** Binds spec and status of an Application object to their types. */
+/** Binds the JSON trees of specs and statuses to their Java types. */
 public final class Statuses {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -26,7 +26,7 @@ public final class Statuses {
         return bind(object.path("spec"), ApplicationSpec.class);
     }
 
-    /** What a Release object keeps. */
+    /** Returns the spec that a Release stores. */
     public static ApplicationSpec template(JsonNode release) {
         return bind(release.at("/spec/template"), ApplicationSpec.class);
     }

@@ -6,11 +6,14 @@ import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.cli.url.FirstAnswer;
 
-/** Whether an application that serves is reached by its customers. */
+/** Checks that a serving application is reachable at its URL. */
 public final class UrlCheck {
     private UrlCheck() {}
 
-    /** Waits for the first answer at the generated name; hosts of the application's own may have no DNS entry yet. */
+    /**
+     * Waits for the first response at the generated name. Custom hosts are skipped, because they may have no DNS record
+     * yet.
+     */
     public static void await(
             FirstAnswer firstAnswer, ApplicationView application, DeployListener listener, Duration within) {
         Optional<URI> url = generated(application);

@@ -14,7 +14,7 @@ import net.statemesh.cli.client.ClientErrors;
 
 /** Relates the applications of a project to the volumes that they claim. */
 public record VolumeClaims(ApiClient api, String project) {
-    /** What only the zone's other objects show: a volume that is not there, or is another application's. */
+    /** Checks that each claimed volume exists or has a size, and that no other application uses it. */
     public List<Violation> check(String application, List<Mounts.Volume> wanted) {
         try {
             return violations(application, wanted);
@@ -22,7 +22,7 @@ public record VolumeClaims(ApiClient api, String project) {
             if (!e.code().equals(ClientErrors.FORBIDDEN)) {
                 throw e;
             }
-            return List.of(); // a deploy token sees its application alone; the replica will say what it waits for
+            return List.of(); // A deploy token sees only its application. The replica will report a missing volume.
         }
     }
 
@@ -46,12 +46,12 @@ public record VolumeClaims(ApiClient api, String project) {
                             field,
                             name,
                             "a volume that is free; the application '" + user
-                                    + "' has it. A snapshot can be restored as a second one")));
+                                    + "' uses it. A snapshot can be restored as a second one")));
         }
         return violations;
     }
 
-    /** Applications that name it, stopped ones too. */
+    /** Returns the applications that claim a volume, including stopped ones. */
     public List<String> users(String name) {
         return api.list(ApiPaths.applications(project)).stream()
                 .filter(application -> namedBy(application).contains(name))

@@ -3,11 +3,11 @@ package net.statemesh.cli.application;
 
 import java.util.Locale;
 
-/** Enumerated states as the API spells them. */
+/** Formats states and counts for display. */
 public final class Words {
     private Words() {}
 
-    /** {@code CRASH_LOOPING} to {@code CrashLooping}. */
+    /** Converts {@code CRASH_LOOPING} to the API's spelling, {@code CrashLooping}. */
     public static String of(Enum<?> state) {
         StringBuilder word = new StringBuilder();
         for (String part : state.name().split("_", -1)) {
@@ -16,7 +16,6 @@ public final class Words {
         return word.toString();
     }
 
-    /** {@code 1 replica}, {@code 2 replicas}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }

@@ -13,7 +13,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 
-/** A workload of Kubernetes as kubectl names it: {@code deployment/web}. */
+/** A Kubernetes workload in kubectl's form, such as {@code deployment/web}. */
 public record WorkloadName(Kind kind, String name) {
     public enum Kind {
         DEPLOYMENT("Deployment", "/apis/apps/v1", "deploy"),
@@ -42,7 +42,7 @@ public record WorkloadName(Kind kind, String name) {
         }
     }
 
-    /** Empty for text without a slash, which names an application. */
+    /** Parses {@code KIND/NAME}. Returns empty for a text without a slash, which names an application. */
     public static Optional<WorkloadName> of(String text) {
         int slash = text.indexOf('/');
         if (slash < 0) {
@@ -65,7 +65,7 @@ public record WorkloadName(Kind kind, String name) {
         return kind.api + "/namespaces/" + ApiPaths.encode(project) + "/" + kind.singular() + "s/" + name;
     }
 
-    /** Those that are not ending. */
+    /** Returns the workload's pods that are not terminating. */
     public static List<JsonNode> pods(ApiClient api, String project, JsonNode workload) {
         JsonNode selected = workload.at("/spec/selector/matchLabels");
         String selector = (selected.isEmpty() ? workload.at("/spec/template/metadata/labels") : selected)

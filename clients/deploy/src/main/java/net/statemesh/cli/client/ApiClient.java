@@ -24,31 +24,34 @@ import javax.net.ssl.SSLParameters;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.error.StateMeshException;
 
-/** Speaks to one API server as one identity. Objects are JSON trees; every failure is a {@link StateMeshException}. */
+/**
+ * A client for one Kubernetes API server and one identity. Objects are JSON trees, and every failure is a
+ * {@link StateMeshException}.
+ */
 public final class ApiClient implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** The command's own start counts too, which takes seconds on a machine that is busy. */
+    /** Generous, because it includes the CLI's own warm-up, which takes seconds on a busy machine. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_ANSWER_BYTES = 64 << 20;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final int PAGE_SIZE = 500;
     private static final int HTTP_PORT = 80;
     private static final int GONE = 410;
 
     private final Kubeconfig who;
     private final URI endpoint;
-    private final Duration answerTimeout;
+    private final Duration responseTimeout;
     private final HttpClient http;
 
     public ApiClient(Kubeconfig who) {
-        this(who, ANSWER_TIMEOUT);
+        this(who, RESPONSE_TIMEOUT);
     }
 
-    /** {@code answerTimeout} is for each request but streams. */
-    public ApiClient(Kubeconfig who, Duration answerTimeout) {
+    /** Creates a client with a timeout that applies to every request except streams. */
+    public ApiClient(Kubeconfig who, Duration responseTimeout) {
         this.who = who;
-        this.answerTimeout = answerTimeout;
+        this.responseTimeout = responseTimeout;
         Kubeconfig reachable = ServerFailover.apply(who);
         this.endpoint = reachable.server();
         this.http = http(reachable);
@@ -73,47 +76,46 @@ public final class ApiClient implements AutoCloseable {
         return builder.build();
     }
 
-    /** The identity that asks. */
+    /** Returns the kubeconfig with which this client authenticates. */
     public Kubeconfig who() {
         return who;
     }
 
-    /** One object; an error when it is not there. */
+    /** Returns an object, or throws if it does not exist. */
     public JsonNode get(String path) {
-        return answer(path, request(path).GET());
+        return call(path, request(path).GET());
     }
 
-    /** One object; empty when it is not there. */
+    /** Returns an object, or empty if it does not exist. An unknown path is an error. */
     public Optional<JsonNode> find(String path) {
-        HttpResponse<byte[]> answer = send(request(path).GET());
-        JsonNode body = tree(answer.body());
-        if (answer.statusCode() == 404 && body.path("details").has("name")) {
+        HttpResponse<byte[]> response = send(request(path).GET());
+        JsonNode body = tree(response.body());
+        if (response.statusCode() == 404 && body.path("details").has("name")) {
             return Optional.empty();
         }
-        return Optional.of(checked(answer, body, path));
+        return Optional.of(checked(response, body, path));
     }
 
-    /** The same where the path itself may be unknown to the server: a group, a version, a namespace. */
+    /** Like {@link #find}, but also returns empty if the server does not know the group, version or namespace. */
     public Optional<JsonNode> findPath(String path) {
-        HttpResponse<byte[]> answer = send(request(path).GET());
-        return answer.statusCode() == 404 ? Optional.empty() : Optional.of(checked(answer, tree(answer.body()), path));
+        HttpResponse<byte[]> response = send(request(path).GET());
+        return response.statusCode() == 404 ? Optional.empty() : Optional.of(checked(response, tree(response.body()), path));
     }
 
-    /** All items of a collection, page by page, as long as the server says that there are more. */
+    /** Returns all items of a collection, reading it page by page. */
     public List<JsonNode> list(String path) {
         List<JsonNode> items = new ArrayList<>();
         String first = path + (path.indexOf('?') < 0 ? "?" : "&") + "limit=" + PAGE_SIZE;
         String from = "";
         do {
             String page = from.isEmpty() ? first : first + "&continue=" + ApiPaths.encode(from);
-            HttpResponse<byte[]> answer = send(request(page).GET());
+            HttpResponse<byte[]> response = send(request(page).GET());
             JsonNode list;
-            if (answer.statusCode() == GONE && !from.isEmpty()) {
-                items.clear(); // the server has forgotten the state that the first pages are of: all at once, as
-                // kubectl does
+            if (response.statusCode() == GONE && !from.isEmpty()) {
+                items.clear(); // The continue token expired. Read the list unpaged, as kubectl does.
                 list = get(path);
             } else {
-                list = checked(answer, tree(answer.body()), page);
+                list = checked(response, tree(response.body()), page);
             }
             list.path("items").forEach(items::add);
             from = list.at("/metadata/continue").asText("");
@@ -121,7 +123,7 @@ public final class ApiClient implements AutoCloseable {
         return items;
     }
 
-    /** The same for optional details: empty if the caller lacks the permission to list them. */
+    /** Like {@link #list}, but returns an empty list if the caller lacks the permission. */
     public List<JsonNode> listIfAllowed(String path) {
         try {
             return list(path);
@@ -133,20 +135,20 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    /** A collection with its resourceVersion, to watch from there. */
+    /** Returns a list object with the resourceVersion from which a watch can start. */
     public JsonNode collection(String path) {
         return get(path);
     }
 
     public JsonNode create(String path, JsonNode object) {
-        return answer(
+        return call(
                 path, request(path).header("Content-Type", "application/json").POST(body(object)));
     }
 
-    /** Server-side apply as {@code statemesh-cli}, taking over fields that others own. */
+    /** Runs a server-side apply as {@code statemesh-cli}, taking over fields that other managers own. */
     public JsonNode apply(String path, JsonNode object, boolean dryRun) {
         String query = "?fieldManager=" + FieldManagers.CLI + "&force=true" + (dryRun ? "&dryRun=All" : "");
-        return answer(
+        return call(
                 path,
                 request(path + query)
                         .header("Content-Type", "application/apply-patch+yaml")
@@ -154,39 +156,39 @@ public final class ApiClient implements AutoCloseable {
     }
 
     public JsonNode mergePatch(String path, JsonNode patch) {
-        return answer(
+        return call(
                 path,
                 request(path + "?fieldManager=" + FieldManagers.CLI)
                         .header("Content-Type", "application/merge-patch+json")
                         .method("PATCH", body(patch)));
     }
 
-    /** Deletes; what it owns goes with it in the background. */
+    /** Deletes an object. Its dependents are deleted in the background. */
     public JsonNode delete(String path) {
-        return answer(path, request(path + "?propagationPolicy=Background").DELETE());
+        return call(path, request(path + "?propagationPolicy=Background").DELETE());
     }
 
-    /** Changes of a collection after {@code resourceVersion}; close it to end. */
+    /** Watches a collection from {@code resourceVersion}. The caller must close the watch. */
     public Watch watch(String path, String resourceVersion) {
         String separator = path.indexOf('?') < 0 ? "?" : "&";
         return new Watch(
                 stream(path + separator + "watch=true&allowWatchBookmarks=true&resourceVersion=" + resourceVersion));
     }
 
-    /** An answer as it arrives, for logs and watches. */
+    /** Streams a response body without a timeout, for logs and watches. */
     public InputStream stream(String path) {
         try {
-            HttpResponse<InputStream> answer = http.send(
+            HttpResponse<InputStream> response = http.send(
                     HttpRequest.newBuilder(URI.create(base() + path))
                             .headers(headers())
                             .build(),
                     BodyHandlers.ofInputStream());
-            if (answer.statusCode() >= 400) {
-                try (InputStream body = answer.body()) {
-                    throw ApiFailures.of(answer.statusCode(), tree(body.readNBytes(MAX_ANSWER_BYTES)), path, who);
+            if (response.statusCode() >= 400) {
+                try (InputStream body = response.body()) {
+                    throw ApiFailures.of(response.statusCode(), tree(body.readNBytes(MAX_RESPONSE_BYTES)), path, who);
                 }
             }
-            return answer.body();
+            return response.body();
         } catch (IOException e) {
             throw ApiFailures.unreachable(who, e);
         } catch (InterruptedException e) {
@@ -198,27 +200,27 @@ public final class ApiClient implements AutoCloseable {
         return http;
     }
 
-    /** Address of the server without a slash at its end. */
+    /** Returns the server's URL without a trailing slash. */
     String base() {
         String server = endpoint.toString();
         return server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
     }
 
-    private JsonNode answer(String path, HttpRequest.Builder request) {
-        HttpResponse<byte[]> answer = send(request);
-        return checked(answer, tree(answer.body()), path);
+    private JsonNode call(String path, HttpRequest.Builder request) {
+        HttpResponse<byte[]> response = send(request);
+        return checked(response, tree(response.body()), path);
     }
 
-    private JsonNode checked(HttpResponse<byte[]> answer, JsonNode body, String path) {
-        if (answer.statusCode() >= 400) {
-            throw ApiFailures.of(answer.statusCode(), body, path, who);
+    private JsonNode checked(HttpResponse<byte[]> response, JsonNode body, String path) {
+        if (response.statusCode() >= 400) {
+            throw ApiFailures.of(response.statusCode(), body, path, who);
         }
         return body;
     }
 
     private HttpResponse<byte[]> send(HttpRequest.Builder request) {
         try {
-            return http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES));
+            return http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         } catch (IOException e) {
             throw ApiFailures.unreachable(who, e);
         } catch (InterruptedException e) {
@@ -228,7 +230,7 @@ public final class ApiClient implements AutoCloseable {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create(base() + path))
-                .timeout(answerTimeout)
+                .timeout(responseTimeout)
                 .headers(headers());
     }
 
@@ -246,7 +248,7 @@ public final class ApiClient implements AutoCloseable {
         try {
             return JSON.readTree(body);
         } catch (IOException e) {
-            return MissingNode.getInstance(); // not from an API server: the status says what there is to say
+            return MissingNode.getInstance(); // The body is not JSON, so only the HTTP status is reported.
         }
     }
 

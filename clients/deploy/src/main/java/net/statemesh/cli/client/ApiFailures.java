@@ -16,7 +16,7 @@ import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes errors for people of what an API server answers (Kubernetes API conventions, Status). */
+/** Converts an API server's error responses (Status in the Kubernetes API conventions) into errors for users. */
 final class ApiFailures {
     private static final Pattern OWN_CODE = Pattern.compile("(SM-[A-Z]+-\\d{3}): (.*)", Pattern.DOTALL);
     private static final Pattern FORBIDDEN =
@@ -27,7 +27,7 @@ final class ApiFailures {
 
     private ApiFailures() {}
 
-    /** Error for an answer of 400 or more. */
+    /** Returns the error for a response with status 400 or higher. */
     static StateMeshException of(int status, JsonNode body, String path, Kubeconfig who) {
         String message = body.path("message").asText();
         Matcher own = OWN_CODE.matcher(message);
@@ -143,7 +143,7 @@ final class ApiFailures {
                 List.of());
     }
 
-    /** The server's message without its list of causes, which become evidence. */
+    /** Returns the server's message without its list of causes, which become the evidence. */
     private static String summary(JsonNode body, String message) {
         JsonNode details = body.path("details");
         if (details.path("causes").isEmpty() || !details.has("name")) {

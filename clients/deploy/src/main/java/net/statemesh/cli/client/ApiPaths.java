@@ -8,7 +8,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.run.Run;
 
-/** Where objects are in the Kubernetes API. */
+/** Builds Kubernetes API paths. */
 public final class ApiPaths {
     private static final String STATEMESH = "/apis/" + ApiGroup.API_VERSION;
     private static final String CORE = "/api/v1";
@@ -19,7 +19,6 @@ public final class ApiPaths {
         return STATEMESH + "/namespaces/" + encode(project) + "/applications";
     }
 
-    /** Applications of every project. */
     public static String allApplications() {
         return STATEMESH + "/applications";
     }
@@ -28,7 +27,6 @@ public final class ApiPaths {
         return applications(project) + "/" + encode(name);
     }
 
-    /** Releases of the application with this id. */
     public static String releases(String project, String applicationId) {
         return STATEMESH + "/namespaces/" + encode(project) + "/releases?labelSelector="
                 + encode(Labels.APPLICATION_ID + "=" + applicationId);
@@ -54,7 +52,7 @@ public final class ApiPaths {
         return CORE + "/nodes";
     }
 
-    /** Nodes with these labels; an empty selector stands for all. */
+    /** Returns the path of the nodes that match a label selector. An empty selector matches all. */
     public static String nodes(String selector) {
         return selector.isEmpty() ? nodes() : nodes() + "?labelSelector=" + encode(selector);
     }
@@ -67,43 +65,39 @@ public final class ApiPaths {
         return CORE + "/namespaces/" + encode(project) + "/pods/" + encode(name);
     }
 
-    /** Replicas of an application. */
+    /** Returns the path of an application's pods, excluding those of runs. */
     public static String replicas(String project, String application) {
         return pods(project, Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
     }
 
-    /** Pods with these labels. */
     public static String pods(String project, String selector) {
         return CORE + "/namespaces/" + encode(project) + "/pods?labelSelector=" + encode(selector);
     }
 
-    /** What replicas of an application use now (Kubernetes' resource metrics API, which a metrics-server serves elsewhere). */
+    /** Returns the path of the current usage of an application's replicas in the Kubernetes resource metrics API. */
     public static String replicaUsage(String project, String application) {
         return "/apis/metrics.k8s.io/v1beta1/namespaces/" + encode(project) + "/pods?labelSelector="
                 + encode(Labels.APPLICATION + "=" + application + ",!" + Run.LABEL);
     }
 
-    /** Events of a project. */
     public static String events(String project) {
         return CORE + "/namespaces/" + encode(project) + "/events";
     }
 
-    /** The History of a subject. */
     public static String history(String namespace, String name) {
         return STATEMESH + "/namespaces/" + encode(namespace) + "/histories/" + encode(name);
     }
 
-    /** Pods of all projects on one node. */
     public static String podsOn(String node) {
         return CORE + "/pods?fieldSelector=" + encode("spec.nodeName=" + node);
     }
 
-    /** Of all projects for an empty name. */
+    /** An empty project name selects all projects. */
     public static String claims(String project) {
         return "/api/v1" + within(project) + "/persistentvolumeclaims";
     }
 
-    /** Of all projects for an empty name. */
+    /** An empty project name selects all projects. */
     public static String volumes(String project) {
         return "/apis/" + ApiGroup.API_VERSION + within(project) + "/volumes";
     }
@@ -120,12 +114,11 @@ public final class ApiPaths {
         return project.isEmpty() ? "" : "/namespaces/" + encode(project);
     }
 
-    /** The ConfigMap that describes the zone. */
     public static String zoneSettings() {
         return CORE + "/namespaces/" + SystemNames.NAMESPACE + "/configmaps/" + SystemNames.ZONE_CONFIG_MAP;
     }
 
-    /** For a path component or a query value. */
+    /** Percent-encodes a path segment or query value. */
     public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

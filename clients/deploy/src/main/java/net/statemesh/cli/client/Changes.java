@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
 
-/** A watch that can be waited for with a bound. */
+/** A watch that can be polled with a timeout. A virtual thread reads its events into a bounded queue. */
 public final class Changes implements AutoCloseable {
     private static final int CAPACITY = 256;
     private static final String ENDED = "ENDED";
@@ -23,7 +23,7 @@ public final class Changes implements AutoCloseable {
         this.reader = Thread.ofVirtual().name("watch").start(this::read);
     }
 
-    /** The next change; empty when none came in time. An event of type {@code ENDED} says that the stream is over. */
+    /** Returns the next event, or empty on timeout or interrupt. The type {@code ENDED} marks the end of the stream. */
     public Optional<Watch.Event> next(Duration within) {
         try {
             return Optional.ofNullable(queue.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS));
@@ -33,7 +33,7 @@ public final class Changes implements AutoCloseable {
         }
     }
 
-    /** Whether the stream is over: list again and watch from there. */
+    /** Whether the event ends the stream. The caller must then list again and start a new watch. */
     public static boolean isEnd(Watch.Event event) {
         return event.type().equals(ENDED) || event.type().equals("ERROR");
     }
@@ -47,7 +47,7 @@ public final class Changes implements AutoCloseable {
             }
             queue.put(new Watch.Event(ENDED, MissingNode.getInstance()));
         } catch (InterruptedException | StateMeshException e) {
-            Thread.currentThread().interrupt(); // closed
+            Thread.currentThread().interrupt(); // The watch was closed.
         }
     }
 

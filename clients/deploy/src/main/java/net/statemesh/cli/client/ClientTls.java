@@ -20,18 +20,21 @@ import javax.net.ssl.X509TrustManager;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
-/** TLS as a kubeconfig describes it: whom to trust, and who we are. */
+/** Builds TLS contexts from the CA and the client certificate of a kubeconfig. */
 public final class ClientTls {
     private static final char[] NO_PASSWORD = {};
 
     private ClientTls() {}
 
-    /** For servers that the same authority vouches for, such as the zone's registry. */
+    /** Returns a context for other servers under the same CA, such as the zone's registry. It always verifies them. */
     public static SSLContext context(Kubeconfig kubeconfig) {
         return context(kubeconfig, true);
     }
 
-    /** For the API server itself. */
+    /**
+     * Returns the context for the API server, which honours {@code tls-server-name} and
+     * {@code insecure-skip-tls-verify}.
+     */
     static SSLContext ofApi(Kubeconfig kubeconfig) {
         String name = kubeconfig.route().tlsName();
         SSLContext context = context(kubeconfig, kubeconfig.route().verified());
@@ -54,14 +57,14 @@ public final class ClientTls {
         }
     }
 
-    /** Trusts the certificates in {@code authorityPem} and nobody else; without them, whom the platform trusts. */
+    /** Returns a context that trusts only {@code authorityPem}, or the platform's CAs if that is null. */
     public static SSLContext context(
             @Nullable String authorityPem, @Nullable String certificatePem, @Nullable String keyPem)
             throws GeneralSecurityException, IOException {
         return context(trust(authorityPem), certificatePem, keyPem);
     }
 
-    /** Trusts these certificates too, beside whom the platform trusts. */
+    /** Returns a context that trusts these certificates in addition to the platform's CAs. */
     public static SSLContext besidePlatform(@Nullable String authorityPem)
             throws GeneralSecurityException, IOException {
         TrustManagerFactory platform = TrustManagerFactory.getInstance("PKIX");
@@ -76,7 +79,7 @@ public final class ClientTls {
 
     private static TrustManager @Nullable [] trust(@Nullable String authorityPem)
             throws GeneralSecurityException, IOException {
-        return authorityPem == null ? null : trust(certificates(authorityPem)); // null: the platform's
+        return authorityPem == null ? null : trust(certificates(authorityPem)); // null selects the platform's CAs.
     }
 
     private static TrustManager[] trust(Collection<? extends Certificate> authorities)
@@ -113,7 +116,7 @@ public final class ClientTls {
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** The store stays in memory. PKCS12 would spend a tenth of a second on encrypting the key with the empty password. */
+    /** Returns an in-memory JKS store. PKCS12 would spend 0.1 s on encrypting the key with the empty password. */
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);

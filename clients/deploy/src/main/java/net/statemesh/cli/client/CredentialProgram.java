@@ -17,17 +17,17 @@ import net.statemesh.machine.SystemProgram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program that a kubeconfig names to get credentials, as those of cloud providers do (Kubernetes, client-go credential plugins). It is
- * told what is wanted in a variable and prints an {@code ExecCredential}.
+ * Runs a kubeconfig's exec credential plugin, as client-go does. The plugin reads its request from an environment
+ * variable and prints an {@code ExecCredential}.
  *
- * @param kubeconfig paths of programs are relative to its folder
- * @param exec how to call it
- * @param cluster told to programs that ask for it
+ * @param kubeconfig the file to whose folder a relative command path refers
+ * @param exec the user's {@code exec} entry
+ * @param cluster the cluster entry, for plugins that set {@code provideClusterInfo}
  */
 record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String REQUEST = "KUBERNETES_EXEC_INFO";
-    /** People may have to log in meanwhile. */
+    /** Long enough for the user to log in interactively. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /** A token, or a certificate with its key. */
@@ -52,7 +52,7 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
         try {
             SystemProgram.Result ended = SystemProgram.of(builder).limit(LIMIT).run();
             if (ended.late()) {
-                throw failed("it did not end within " + LIMIT.toMinutes() + " minutes", null);
+                throw failed("it did not exit within " + LIMIT.toMinutes() + " minutes", null);
             }
             if (!ended.succeeded()) {
                 throw failed("it exited with code " + ended.exitCode(), null);
@@ -93,7 +93,7 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
                 status.path("clientCertificateData").asText(null),
                 status.path("clientKeyData").asText(null));
         if (given.token() == null && given.certificatePem() == null) {
-            throw failed("it gave neither a token nor a certificate", null);
+            throw failed("it returned neither a token nor a certificate", null);
         }
         return given;
     }
@@ -102,8 +102,8 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
         String hint = exec.path("installHint").asText("");
         return new StateMeshException(
                 ClientErrors.KUBECONFIG,
-                "'" + exec.path("command").asText() + "', which kubeconfig '" + kubeconfig
-                        + "' gets its credentials from, gave none.",
+                "The credential plugin '" + exec.path("command").asText() + "' of kubeconfig '" + kubeconfig
+                        + "' returned no credentials.",
                 List.of(why),
                 hint.isBlank() ? List.of("run it yourself, or log in with it") : List.of(hint.strip()),
                 cause);

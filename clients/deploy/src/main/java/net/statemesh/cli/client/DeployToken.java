@@ -14,13 +14,13 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a build server needs to deploy one application, as one word for its store of secrets.
+ * Everything that a CI system needs to deploy one application, encoded as a single string for its secret store.
  *
- * @param authority PEM of who signs the API server's certificate; null: one that everybody trusts
- * @param tlsName that the API server's certificate has; null: the one in its address
- * @param publicAuthority the same for the routers
- * @param expires RFC 3339
- * @param bearer of a service account
+ * @param authority the API server's CA as PEM, or null for a publicly trusted CA
+ * @param tlsName the name in the API server's certificate, or null for the host of its URL
+ * @param publicAuthority the routers' CA as PEM, or null for a publicly trusted CA
+ * @param expires an RFC 3339 timestamp
+ * @param bearer a service account token
  */
 public record DeployToken(
         String name,
@@ -33,12 +33,12 @@ public record DeployToken(
         String bearer) {
     public static final String VARIABLE = "STATEMESH_TOKEN";
 
-    /** With the version of its form; scanners for leaked secrets can look for it. */
+    /** Includes the format version. Scanners for leaked secrets can search for it. */
     private static final String PREFIX = "statemesh1_";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Ignores white space, and what a shell leaves of a file's byte order mark. No error repeats any of the text. */
+    /** Parses a token, ignoring white space and the remains of a byte order mark. Errors never quote the token. */
     public static DeployToken read(String text) {
         String word = text.replaceAll("^\\uFFFD+|[\\s\\h\\uFEFF]", "");
         if (!word.startsWith(PREFIX)) {

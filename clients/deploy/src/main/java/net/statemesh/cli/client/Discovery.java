@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 
-/** Where an API server keeps which kinds (Kubernetes' discovery API). Asks once for each version of a group. */
+/** Maps kinds to API paths through the Kubernetes discovery API. It queries each group version once. */
 public final class Discovery {
     private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z0-9]+");
     private static final int MAX_GROUPS = 200;
@@ -19,9 +19,9 @@ public final class Discovery {
     private final ApiClient api;
     private final Map<String, Map<String, Resource>> known = new HashMap<>();
 
-    /** A kind as a server has it. */
+    /** The API resource of a kind. */
     public record Resource(String apiVersion, String plural, boolean namespaced) {
-        /** Kinds of the whole zone take no notice of the namespace. */
+        /** Returns the collection's path. Cluster-scoped kinds ignore the namespace. */
         public String collection(String namespace) {
             return root(apiVersion) + (namespaced ? "/namespaces/" + ApiPaths.encode(namespace) : "") + "/"
                     + ApiPaths.encode(plural);
@@ -36,12 +36,12 @@ public final class Discovery {
         return Optional.ofNullable(resources(apiVersion).get(kind));
     }
 
-    /** None where the server has no such version. */
+    /** Returns the kinds of a group version, or none if the server does not serve it. */
     public Set<String> kinds(String apiVersion) {
         return resources(apiVersion).keySet();
     }
 
-    /** The version in which the server likes to have a kind, in whichever group. */
+    /** Returns the preferred version of the first group that has the kind. */
     public Optional<String> preferredVersion(String kind) {
         Stream<String> groups = api.get("/apis")
                 .path("groups")
@@ -52,7 +52,7 @@ public final class Discovery {
                 .findFirst();
     }
 
-    /** A group that another server answers for may be away. */
+    /** Treats a server error as false, because an aggregated API may be unavailable. */
     private boolean hasKind(String apiVersion, String kind) {
         try {
             return kinds(apiVersion).contains(kind);
@@ -65,10 +65,10 @@ public final class Discovery {
     }
 
     private Map<String, Resource> resources(String apiVersion) {
-        return API_VERSION.matcher(apiVersion).matches() ? known.computeIfAbsent(apiVersion, this::ask) : Map.of();
+        return API_VERSION.matcher(apiVersion).matches() ? known.computeIfAbsent(apiVersion, this::fetch) : Map.of();
     }
 
-    private Map<String, Resource> ask(String apiVersion) {
+    private Map<String, Resource> fetch(String apiVersion) {
         Map<String, Resource> resources = new HashMap<>();
         for (JsonNode resource :
                 api.findPath(root(apiVersion)).orElse(MissingNode.getInstance()).path("resources")) {

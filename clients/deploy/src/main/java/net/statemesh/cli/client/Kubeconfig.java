@@ -13,13 +13,13 @@ import javax.naming.ldap.LdapName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a kubeconfig file that its current context uses.
+ * The cluster and credentials of a kubeconfig's current context.
  *
- * @param user name of the user entry
- * @param authorityPem trusted certificates; null: the platform's own
- * @param certificatePem client certificate chain; null: none
- * @param keyPem private key of the client certificate
- * @param token bearer token; null: none
+ * @param user the name of the user entry
+ * @param authorityPem the trusted CAs, or null for the platform's
+ * @param certificatePem the client certificate chain
+ * @param keyPem the private key of the client certificate
+ * @param token a bearer token
  */
 public record Kubeconfig(
         URI server,
@@ -30,11 +30,11 @@ public record Kubeconfig(
         @Nullable String token,
         Route route) {
     /**
-     * How to get to the server.
+     * The connection settings for the server.
      *
-     * @param verified whether the server has to prove who it is
-     * @param tlsName name that the server's certificate has to have; null: the one in its address
-     * @param proxy through which requests go; null: none
+     * @param verified whether the server's certificate is verified
+     * @param tlsName the name that the certificate must have, or null for the host of the server's URL
+     * @param proxy an HTTP proxy, or null for a direct connection
      */
     public record Route(
             boolean verified,
@@ -43,7 +43,7 @@ public record Kubeconfig(
         public static final Route PLAIN = new Route(true, null, null);
     }
 
-    /** For a server that is reached directly and proves who it is. */
+    /** Creates a kubeconfig for a direct, verified connection. */
     public Kubeconfig(
             URI server,
             String user,
@@ -54,12 +54,12 @@ public record Kubeconfig(
         this(server, user, authorityPem, certificatePem, keyPem, token, Route.PLAIN);
     }
 
-    /** Reads a file in YAML or JSON; runs the program that gives the credentials, where the file names one. */
+    /** Reads a YAML or JSON file, and runs its credential plugin if it needs one. */
     public static Kubeconfig read(Path file) {
         return KubeconfigFile.open(file).current();
     }
 
-    /** Who the API server takes this for, as far as the file tells: the name in the certificate, else that of the user entry. */
+    /** Returns the common name of the client certificate, or else the name of the user entry. */
     public String identity() {
         if (certificatePem == null) {
             return user;
@@ -74,7 +74,7 @@ public record Kubeconfig(
                             .findFirst()
                             .orElse(user);
         } catch (CertificateException | InvalidNameException e) {
-            return user; // whoever needs the certificate itself will say what is wrong with it
+            return user; // ClientTls reports a malformed certificate when it is used.
         }
     }
 

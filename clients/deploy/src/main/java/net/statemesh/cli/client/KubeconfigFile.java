@@ -17,7 +17,10 @@ import net.statemesh.cli.yaml.Encodings;
 import net.statemesh.cli.yaml.YamlTree;
 import org.jspecify.annotations.Nullable;
 
-/** A kubeconfig file (kubeconfig v1 of the Kubernetes reference). Fields that would change who asks or whom are never passed over. */
+/**
+ * A parsed kubeconfig v1 file. Unsupported fields that would change the identity, such as impersonation, are rejected
+ * rather than ignored.
+ */
 record KubeconfigFile(Path file, JsonNode root) {
     private static final int MAX_BYTES = 1 << 20;
     private static final List<String> NOT_SUPPORTED =
@@ -55,7 +58,7 @@ record KubeconfigFile(Path file, JsonNode root) {
         JsonNode user = named("users", userName).path("user");
         for (String field : NOT_SUPPORTED) {
             if (user.hasNonNull(field)) {
-                throw unusable("user '" + userName + "' has the field '" + field + "', which statemesh does not know");
+                throw unusable("user '" + userName + "' has the field '" + field + "', which statemesh does not support");
             }
         }
         Kubeconfig.Route route = route(cluster);
@@ -98,7 +101,7 @@ record KubeconfigFile(Path file, JsonNode root) {
                 return address;
             }
         } catch (IllegalArgumentException e) {
-            // no address at all
+            // The error below also covers malformed URIs.
         }
         String scheme = schemes.contains("https") ? "https" : "http";
         throw unusable(field + " is '" + text + "', but must have the form " + scheme + "://HOST:PORT");
@@ -113,7 +116,7 @@ record KubeconfigFile(Path file, JsonNode root) {
         throw unusable("it has no entry '" + name + "' in " + list);
     }
 
-    /** Inline as base64 in {@code <field>-data}, or in a file beside the kubeconfig. */
+    /** Reads PEM from base64 in {@code <field>-data}, or from a file relative to the kubeconfig. */
     private @Nullable String pem(JsonNode node, String field) {
         String inline = text(node, field + "-data");
         if (inline != null) {
@@ -136,7 +139,7 @@ record KubeconfigFile(Path file, JsonNode root) {
         }
     }
 
-    /** Null for an empty text, too, as installers leave them. */
+    /** Returns null for an empty string too, because installers leave such fields. */
     private static @Nullable String text(JsonNode node, String field) {
         String text = node.path(field).asText("");
         return text.isEmpty() ? null : text;
@@ -151,7 +154,7 @@ record KubeconfigFile(Path file, JsonNode root) {
                 ClientErrors.KUBECONFIG,
                 "kubeconfig '" + file + "' cannot be used: " + why + ".",
                 List.of(),
-                List.of("statemesh up", "--data DIR of a zone that is there"),
+                List.of("statemesh up", "--data DIR of an existing zone"),
                 cause);
     }
 }

@@ -7,22 +7,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A program in a container that could not be started, as shells report it (POSIX, Shell Command Language 2.8.2).
+ * A failure to start a command in a container, reported as a shell would (POSIX, Shell Command Language 2.8.2).
  *
- * @param exitCode 127 where there is no such program, 126 where it cannot be run
- * @param sentence names the program; ends with a line break
+ * @param exitCode 127 if the executable is missing, 126 if it cannot be run
+ * @param sentence the message for standard error, with a trailing line break
  */
 record NotRun(int exitCode, String sentence) {
     private static final int NOT_FOUND = 127;
     private static final int NOT_EXECUTABLE = 126;
-    /** What runc says, which other parts wrap into words of their own; then crun. */
+    /** Matches runc's error, which other layers wrap in their own messages. */
     private static final Pattern RUNC = Pattern.compile("exec: \\\\?\"(.+?)\\\\?\": ([^\"]*?)(?:: unknown)?\"?$");
 
     private static final Pattern RUNC_INSIDE = Pattern.compile("exec (/[^ ]+): (.*?)(?:: unknown)?$");
     private static final Pattern CRUN = Pattern.compile("executable file `(.+?)` (not found[^:]*)");
     private static final Pattern MISSING = Pattern.compile("not found|no such file", Pattern.CASE_INSENSITIVE);
 
-    /** Empty where a message of the runtime's is about something else. */
+    /** Parses a container runtime's error. Returns empty if it is about something else. */
     static Optional<NotRun> of(String message) {
         for (Pattern pattern : List.of(RUNC, RUNC_INSIDE, CRUN)) {
             Matcher parts = pattern.matcher(message.strip());

@@ -12,33 +12,35 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object as it changes, over as many lists and watches as it takes. An API server that is away for a while (the master restarts) only
- * makes it wait: what was asked for goes on without us.
+ * Follows the state of one object by listing and watching, and lists again whenever a watch closes. If the API server
+ * is unavailable, as during a master restart, it retries with backoff until the deadline, because the requested change
+ * continues in the zone.
  */
 public final class ObjectStates {
     private static final long FIRST_PAUSE_NANOS = 200_000_000;
     private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
-    private static final Set<ErrorCode> PASSING = Set.of(ClientErrors.UNREACHABLE, ClientErrors.SERVER);
+    private static final Set<ErrorCode> TRANSIENT = Set.of(ClientErrors.UNREACHABLE, ClientErrors.SERVER);
 
     private final ApiClient api;
     private final String selected;
 
-    /** The object {@code name} of the collection at {@code path}. */
+    /** Follows the object {@code name} in the collection at {@code path}. */
     public ObjectStates(ApiClient api, String path, String name) {
         this.api = api;
         this.selected = path + "?fieldSelector=" + ApiPaths.encode("metadata.name=" + name);
     }
 
     /**
-     * Shows each state to {@code judge} until it gives a result; empty when it gave none in time.
+     * Passes each state to {@code judge} on the calling thread until it returns a result. On timeout, it returns empty,
+     * or throws if the last attempt to reach the API server failed.
      *
-     * @param judge is given an empty state when there is no such object
+     * @param judge receives an empty state if the object does not exist
      */
     public <T> Optional<T> await(Duration timeout, Function<Optional<JsonNode>, Optional<T>> judge) {
         return await(timeout, judge, timeout, () -> {});
     }
 
-    /** Also runs {@code meanwhile} once in each interval for which it has waited, on the calling thread. */
+    /** Also runs {@code meanwhile} on the calling thread once per interval while it waits. */
     public <T> Optional<T> await(
             Duration timeout, Function<Optional<JsonNode>, Optional<T>> judge, Duration interval, Runnable meanwhile) {
         Ticks ticks = new Ticks(interval, meanwhile);
@@ -47,7 +49,7 @@ public final class ObjectStates {
         StateMeshException failure = null;
         while (deadlineNanos - System.nanoTime() > 0) {
             try {
-                Optional<T> result = once(deadlineNanos, judge, ticks);
+                Optional<T> result = listAndWatch(deadlineNanos, judge, ticks);
                 if (result.isPresent()) {
                     return result;
                 }
@@ -64,13 +66,13 @@ public final class ObjectStates {
         return none(failure);
     }
 
-    /** Whether it may be over when the API server is back. */
+    /** Whether the failure is transient, so that a retry may succeed. */
     public static boolean isPassing(StateMeshException failure) {
-        return PASSING.contains(failure.code());
+        return TRANSIENT.contains(failure.code());
     }
 
-    /** From a list to the end of its watch. */
-    private <T> Optional<T> once(long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge, Ticks ticks) {
+    /** Lists the object, and then watches it until there is a result, the watch closes or the deadline passes. */
+    private <T> Optional<T> listAndWatch(long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge, Ticks ticks) {
         JsonNode collection = api.collection(selected);
         JsonNode object = collection.path("items").path(0);
         Optional<T> result = judge.apply(object.isMissingNode() ? Optional.empty() : Optional.of(object));

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Private keys as Kubernetes installers write them: PKCS #8, or PKCS #1 (RSA) and SEC 1 (elliptic curves), which are wrapped into
- * PKCS #8 (RFC 5208, 5) because the JDK reads nothing else.
+ * Parses the private keys that Kubernetes installers write. PKCS #1 (RSA) and SEC 1 (EC) keys are wrapped in PKCS #8
+ * (RFC 5208, 5), the only format that the JDK reads.
  */
 final class PrivateKeyPem {
     private static final Pattern BLOCK =
@@ -47,7 +47,7 @@ final class PrivateKeyPem {
             try {
                 return key(algorithm, pkcs8);
             } catch (InvalidKeySpecException e) {
-                // another algorithm's key
+                // Try the next algorithm.
             }
         }
         throw new InvalidKeySpecException("the private key is neither EC, RSA nor EdDSA");
@@ -61,7 +61,10 @@ final class PrivateKeyPem {
         return element(SEQUENCE, VERSION_0, algorithm, element(OCTET_STRING, key));
     }
 
-    /** SEC 1, C.4: SEQUENCE { version, privateKey OCTET STRING, [0] curve, [1] publicKey }; all lengths fit one byte. */
+    /**
+     * Extracts the curve from SEQUENCE { version, privateKey OCTET STRING, [0] curve, [1] publicKey } (SEC 1, C.4). The
+     * length of each field fits in one byte.
+     */
     private static byte[] curveOf(byte[] sec1) throws InvalidKeySpecException {
         int at = 0;
         if (sec1.length > 2 && (sec1[1] & 0x80) != 0) {

@@ -22,8 +22,8 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that runs inside a container, over WebSocket with the subprotocols {@code v5.channel.k8s.io} and {@code v4.channel.k8s.io}:
- * the first byte of a message is its channel.
+ * A command that runs in a container through the Kubernetes exec API. It uses WebSocket with the subprotocol
+ * {@code v5.channel.k8s.io} or {@code v4.channel.k8s.io}, in which the first byte of a message is its channel.
  */
 public final class RemoteCommand implements AutoCloseable {
     private static final int STDIN = 0;
@@ -42,9 +42,9 @@ public final class RemoteCommand implements AutoCloseable {
     private final Receiver receiver;
 
     /**
-     * What to run and where.
+     * The command and the container in which it runs.
      *
-     * @param terminal give it a terminal; standard error is then part of standard output
+     * @param terminal whether to allocate a TTY, which merges standard error into standard output
      */
     public record Call(
             String project, String pod, String container, List<String> command, boolean input, boolean terminal) {
@@ -67,7 +67,7 @@ public final class RemoteCommand implements AutoCloseable {
         this.receiver = receiver;
     }
 
-    /** Starts it; what it prints goes to {@code out} and {@code err}. */
+    /** Starts the command and copies its output to {@code out} and {@code err}. */
     public static RemoteCommand start(ApiClient api, Call call, OutputStream out, OutputStream err) {
         Receiver receiver = new Receiver(out, err);
         URI address = URI.create(api.base().replaceFirst("^http", "ws") + call.path());
@@ -83,7 +83,10 @@ public final class RemoteCommand implements AutoCloseable {
         }
     }
 
-    /** Sends all of {@code in}, then says that nothing more comes; ends early when the command has ended. */
+    /**
+     * Sends {@code in} as standard input, and then closes that channel if the server speaks v5. Returns early if the
+     * connection has closed.
+     */
     public void send(InputStream in) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
         try {
@@ -100,22 +103,26 @@ public final class RemoteCommand implements AutoCloseable {
         }
     }
 
-    /** {@link #send} for a thread of its own: a command that no longer reads is cut off. */
+    /**
+     * Like {@link #send}, but closes the connection on failure instead of throwing. It is meant for a separate thread.
+     */
     public void pump(InputStream in) {
         try {
             send(in);
         } catch (IOException | CompletionException e) {
-            close(); // the other side has ended, or the terminal is gone
+            close(); // The remote side has closed, or the local terminal is gone.
         }
     }
 
-    /** Tells a terminal its size. */
     public void resize(int columns, int rows) {
         byte[] size = ("{\"Width\":" + columns + ",\"Height\":" + rows + "}").getBytes(StandardCharsets.UTF_8);
         message(RESIZE, size, size.length);
     }
 
-    /** Waits for the end; the command's own exit code, or a shell's where there is no such command, which standard error then says. */
+    /**
+     * Waits for the command and returns its exit code. If it could not start, prints why and returns 126 or 127, as a
+     * shell does.
+     */
     public int exitCode() {
         byte[] result = receiver.ended.join();
         try {
@@ -143,7 +150,7 @@ public final class RemoteCommand implements AutoCloseable {
     @Override
     public void close() {
         socket.abort();
-        receiver.ended.complete(new byte[0]); // an aborted socket notifies nobody
+        receiver.ended.complete(new byte[0]); // An aborted socket does not call its listener.
     }
 
     private void message(int channel, byte[] content, int length) {
@@ -172,13 +179,13 @@ public final class RemoteCommand implements AutoCloseable {
     private static StateMeshException failed(String why, @Nullable Throwable cause) {
         return new StateMeshException(
                 ClientErrors.SERVER,
-                "The command did not run to its end: " + why + ".",
+                "The command did not complete: " + why + ".",
                 List.of(),
                 List.of("statemesh apps info NAME", "try again"),
                 cause);
     }
 
-    /** Sorts what arrives by channel. Called by one thread at a time. */
+    /** Demultiplexes incoming messages by channel. One thread at a time calls it. */
     private static final class Receiver implements WebSocket.Listener {
         private final OutputStream out;
         private final OutputStream err;
@@ -208,7 +215,7 @@ public final class RemoteCommand implements AutoCloseable {
                         }
                     }
                     default -> {
-                        // channels that later versions may add
+                        // Ignore channels that later versions may add.
                     }
                 }
             } catch (IOException e) {

@@ -16,9 +16,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** What a kubeconfig may say about how a server proves who it is, beside whom to trust. */
+/** Implements the kubeconfig options that change how the server's certificate is verified. */
 final class ServerIdentity {
-    /** Takes any server for the right one ({@code insecure-skip-tls-verify}). */
+    /** Accepts every certificate ({@code insecure-skip-tls-verify}). */
     static final TrustManager ANY = new X509ExtendedTrustManager() {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
@@ -46,7 +46,9 @@ final class ServerIdentity {
 
     private ServerIdentity() {}
 
-    /** The same context, in which servers are known by {@code name} and not by their address ({@code tls-server-name}). */
+    /**
+     * Wraps a context so that it verifies servers against {@code name} instead of their host ({@code tls-server-name}).
+     */
     static SSLContext named(String name, SSLContext context) {
         return new SSLContext(new Named(name, context), context.getProvider(), context.getProtocol()) {};
     }

@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Changes as they come. */
+/** A blocking stream of Kubernetes watch events. */
 public final class Watch implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -17,7 +17,7 @@ public final class Watch implements AutoCloseable {
     private @Nullable MappingIterator<JsonNode> events;
 
     /**
-     * One change.
+     * One watch event.
      *
      * @param type {@code ADDED}, {@code MODIFIED}, {@code DELETED}, {@code BOOKMARK} or {@code ERROR}
      */
@@ -27,7 +27,7 @@ public final class Watch implements AutoCloseable {
         this.in = in;
     }
 
-    /** Waits for the next change; empty when the stream ended, which servers do now and then. */
+    /** Waits for the next event. Returns empty when the stream closes, which servers do periodically. */
     public Optional<Event> next() {
         try {
             MappingIterator<JsonNode> started = started();
@@ -37,11 +37,11 @@ public final class Watch implements AutoCloseable {
             JsonNode event = started.nextValue();
             return Optional.of(new Event(event.path("type").asText(), event.path("object")));
         } catch (IOException e) {
-            return Optional.empty(); // cut off: the caller lists again
+            return Optional.empty(); // The connection broke. The caller lists again.
         }
     }
 
-    /** The parser waits for the first bytes when it is made, so it is made by whoever waits for them anyway. */
+    /** Creates the parser on first use, because creating it blocks until the first bytes arrive. */
     private MappingIterator<JsonNode> started() throws IOException {
         MappingIterator<JsonNode> started = events;
         if (started == null) {
@@ -56,7 +56,7 @@ public final class Watch implements AutoCloseable {
         try {
             in.close();
         } catch (IOException e) {
-            // nothing more is read from it
+            // The stream is no longer needed.
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A thin client of the Kubernetes API over the JDK's HTTP client. A general client library costs most of a second at start-up, which
- * every command would pay.
+ * A thin Kubernetes API client on the JDK's HTTP client. A general client library would add most of a second to the
+ * startup of every command.
  */
 @NullMarked
 package net.statemesh.cli.client;

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times, sizes and numbers as compose files write them. What is missing or wrong gives nothing; what is wrong is a finding, too. */
+/**
+ * Parses the durations, sizes and numbers of compose files. A missing or invalid value yields an empty result, and an
+ * invalid one also adds a finding.
+ */
 record Amounts(Findings findings) {
     private static final String NUMBER = "(\\d{1,15}(?:\\.\\d{0,9})?|\\.\\d{1,9})";
     private static final Pattern TIME_PART = Pattern.compile(NUMBER + "(ns|us|µs|ms|s|m|h|d|w)");
@@ -19,7 +22,7 @@ record Amounts(Findings findings) {
             "ns", 1e-9, "us", 1e-6, "µs", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3600.0, "d", 86_400.0, "w",
             604_800.0);
 
-    /** Rounded up, and at most {@code most}. */
+    /** Parses a duration into seconds, rounded up and capped at {@code most}. */
     Optional<Integer> seconds(Value time, int most) {
         return matching(time, TIME, "a time such as 30s or 1m30s").map(whole -> {
             double seconds = TIME_PART
@@ -31,7 +34,7 @@ record Amounts(Findings findings) {
         });
     }
 
-    /** Units are binary, however they are spelled. 0 means no limit, and gives nothing. */
+    /** Parses a size. All units are binary. 0 means no limit and yields an empty result. */
     Optional<Long> bytes(Value size) {
         return matching(size, SIZE, "a size such as 512m or 2g")
                 .map(parts -> (long) Math.scalb(
@@ -54,7 +57,7 @@ record Amounts(Findings findings) {
                 .map(parts -> Integer.valueOf(parts.group()));
     }
 
-    /** A number stands for the bits, and a text for their octal digits. */
+    /** Parses a file mode. A YAML number gives the bits, and a string gives octal digits. */
     Optional<String> mode(Value mode) {
         boolean bits = mode.kind() == Value.Kind.NUMBER && mode.text().matches("\\d{1,9}");
         Value octal = bits ? mode.part(String.format(Locale.ROOT, "%03o", Integer.parseInt(mode.text()))) : mode;

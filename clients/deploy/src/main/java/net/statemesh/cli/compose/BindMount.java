@@ -32,10 +32,10 @@ record BindMount(ProjectFiles project, Value mount) {
     /** What the mount becomes. */
     sealed interface Use {}
 
-    /** It is left out or refused, and a finding says so. */
+    /** The mount is ignored or refused, and a finding says so. */
     record Nothing() implements Use {}
 
-    /** An empty folder that is not kept. */
+    /** An empty, ephemeral folder. */
     record Empty() implements Use {}
 
     /** A persistent volume. */
@@ -102,7 +102,7 @@ record BindMount(ProjectFiles project, Value mount) {
         return switch (entry) {
             case FileTree.Missing _ -> isCreatedAsFolder(path);
             case FileTree.Folder folder -> namedLikeData || isEmpty(folder);
-            // a database's folder usually belongs to the container's user
+            // A database's folder usually belongs to the container's user.
             case FileTree.Unreadable _ -> namedLikeData && !looksLikeFile(path);
             case FileTree.File _, FileTree.Large _ -> false;
         };
@@ -134,7 +134,7 @@ record BindMount(ProjectFiles project, Value mount) {
                         hasFiles
                                 ? "copy them with statemesh apps copy, or add :ro if the service only reads them"
                                 : "");
-        // the name must not depend on where the project is checked out, or on whose home it is
+        // The name must not depend on the checkout location or the user's home folder.
         return new Data(
                 ServiceMounts.volumeName(
                         mount.get("source").text().startsWith("/")

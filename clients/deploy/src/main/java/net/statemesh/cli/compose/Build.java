@@ -24,12 +24,12 @@ public record Build(
      */
     public record Layer(String image, Map<String, Path> mounts) {}
 
-    /** A build by a Dockerfile. */
+    /** Creates a Dockerfile build. */
     public Build(Path context, BuildOptions options) {
         this(context, options, null);
     }
 
-    /** Its own, or that of the service which builds the image that it names. */
+    /** Returns the service's own build, or that of another service with the same image name. */
     static Optional<Build> of(ComposeProject project, Value service) {
         String image = service.get("image").text();
         return Stream.concat(
@@ -49,7 +49,7 @@ public record Build(
         Path dockerfile = files.path(Value.text(
                 new Place("", 0, "", context), build.get("dockerfile").textOr("Dockerfile")));
         if (written.text().contains("://") || written.text().startsWith("git@")) {
-            files.findings().stop(written, "sources are not fetched", "clone them, and name the folder");
+            files.findings().stop(written, "remote build contexts are not supported", "clone the repository, and use its folder");
         } else if (!build.get("dockerfile_inline").isGiven()) {
             files.file(dockerfile, build.place());
         }

@@ -16,20 +16,23 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Compose files as one document, with their variables put in: what {@code docker compose config} prints. */
+/**
+ * Compose files merged into one document with their variables interpolated, like the output of {@code docker compose
+ * config}.
+ */
 public final class ComposeProject {
-    /** What Compose looks for in a folder, in its order. */
+    /** The default file names, in Compose's order of preference. */
     public static final List<String> FILE_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
-    /** What it reads on top of that. */
+    /** The names of the override files that Compose merges into the default file. */
     public static final List<String> OVERRIDE_NAMES = List.of(
             "compose.override.yml",
             "compose.override.yaml",
             "docker-compose.override.yml",
             "docker-compose.override.yaml");
 
-    /** Of a project on the user's own machine, with its aliases, variables and files. */
+    /** The size limit of a local project after expanding its aliases, variables and files. */
     static final long MAX_CHARS = 128 << 20;
 
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
@@ -40,11 +43,11 @@ public final class ComposeProject {
     private final ProjectFiles files;
 
     /**
-     * What to read. All paths are absolute.
+     * The sources of a project. All paths are absolute.
      *
-     * @param texts of the compose files by their names, each on top of those before it
-     * @param folder of the first one
-     * @param envFiles read in place of {@code .env}, if there are any
+     * @param texts the content of each compose file by name; later files override earlier ones
+     * @param folder the folder of the first file
+     * @param envFiles files that replace {@code .env}, if there are any
      * @param environment the shell's variables
      */
     public record Input(
@@ -62,7 +65,7 @@ public final class ComposeProject {
         this.files = files;
     }
 
-    /** By its name, or because it has services and no {@code kind}. Throws for what is no YAML. */
+    /** Whether the file is a compose file, judging by its name and top-level keys. Throws for invalid YAML. */
     public static boolean isOne(String fileName, String text) {
         Set<String> keys = new HashSet<>();
         for (Node document : YamlTree.nodes(text, fileName)) {
@@ -77,12 +80,15 @@ public final class ComposeProject {
                         || fileName.matches("(.*/)?(docker-)?compose[^/]*"));
     }
 
-    /** Throws for what is no YAML; all else that is wrong is among the findings of {@link Translation}. */
+    /** Reads a project. It throws for invalid YAML; other problems become findings of {@link Translation}. */
     public static ComposeProject read(Input input, FileTree tree) {
         return read(input, tree, MAX_CHARS);
     }
 
-    /** The same, but reading and translating also throw if aliases, variables and files give more than {@code maxChars} characters. */
+    /**
+     * Reads a project with a size limit. Reading and translating throw if aliases, variables and files expand to more
+     * than {@code maxChars} characters.
+     */
     public static ComposeProject read(Input input, FileTree tree, long maxChars) {
         ProjectFiles files = new ProjectFiles(tree, input.folder(), input.home(), new Findings(maxChars));
         Loader loader = new Loader(files);
@@ -99,7 +105,7 @@ public final class ComposeProject {
         return new ComposeProject(name, loader.load(sources, variables), variables, files);
     }
 
-    /** It is a variable itself, so it is looked for before the files are read in earnest. */
+    /** Determines the project name in a separate first pass, because the files can use it as a variable. */
     private static String name(
             List<Loader.Source> sources, Map<String, Value> variables, Path folder, Findings ignored) {
         String name = String.valueOf(folder.getFileName());
@@ -135,7 +141,7 @@ public final class ComposeProject {
         return files.findings();
     }
 
-    /** The variables of its {@code env_file}s. */
+    /** Returns the variables from a service's {@code env_file} entries. */
     Map<String, Value> envFiles(Value service) {
         Map<String, Value> outer = new HashMap<>(service.get("environment").fields());
         outer.values().removeIf(value -> !value.isGiven());
@@ -159,7 +165,7 @@ public final class ComposeProject {
         return read;
     }
 
-    /** What its containers get. */
+    /** Returns the variables of a service's containers. {@code environment} overrides {@code env_file}. */
     Map<String, Value> environment(Value service) {
         Map<String, Value> all = new TreeMap<>(envFiles(service));
         all.putAll(service.get("environment").fields());

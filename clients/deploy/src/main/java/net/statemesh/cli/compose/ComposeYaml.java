@@ -21,7 +21,10 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** YAML as Compose reads it: {@code yes} and {@code 22:22} are texts, values are interpolated and keys are not, two tags steer merges. */
+/**
+ * Parses YAML as Compose does: {@code yes} and {@code 22:22} are strings, values are interpolated but keys are not, and
+ * the tags {@code !reset} and {@code !override} control merging.
+ */
 final class ComposeYaml {
     private static final int MAX_VALUES = 200_000;
     private static final int MAX_DEPTH = 64;
@@ -38,7 +41,7 @@ final class ComposeYaml {
         this.findings = findings;
     }
 
-    /** Those that are not empty; throws for what is no YAML. */
+    /** Returns the non-empty documents. Throws for invalid YAML. */
     static List<Value> documents(String text, Place file, Map<String, Value> variables, Findings findings) {
         ComposeYaml yaml = new ComposeYaml(variables, findings);
         return YamlTree.nodes(text, file.file()).stream()
@@ -53,7 +56,7 @@ final class ComposeYaml {
             findings.stop(
                     new Place(place.file(), 0, "", place.folder()),
                     "with its aliases it has more than " + MAX_VALUES + " values or " + MAX_DEPTH + " levels",
-                    "let no anchor hold an alias of itself");
+                    "check that no anchor contains an alias of itself");
             return Value.nothing(place);
         }
         findings.count(place, place.path().length());
@@ -76,7 +79,7 @@ final class ComposeYaml {
         };
     }
 
-    /** Own keys count before those of {@code <<}, and of these the first. */
+    /** Converts a mapping. Its own keys override those from {@code <<}, and among those the first wins. */
     private Value mapping(MappingNode mapping, Place place, int depth) {
         Map<String, Value> fields = new LinkedHashMap<>();
         Set<String> own = new HashSet<>();
@@ -89,7 +92,7 @@ final class ComposeYaml {
                 Node merged = tuple.getValueNode();
                 for (Node each : merged instanceof SequenceNode several ? several.getValue() : List.of(merged)) {
                     if (!(each instanceof MappingNode)) {
-                        findings.stop(at, "it is not a mapping", "name the anchor of one");
+                        findings.stop(at, "it is not a mapping", "use an alias of a mapping");
                     }
                     value(each, place, depth + 1).fields().forEach(fields::putIfAbsent);
                 }
@@ -102,7 +105,7 @@ final class ComposeYaml {
 
     private Value scalar(ScalarNode scalar, Place place) {
         String text = scalar.getValue();
-        // the parser keeps no more of a tag than that it stands before the word
+        // The parser does not mark explicit tags, so detect one by the extra length of the node.
         boolean tagged = scalar.getAnchor() == null
                 && scalar.getEndMark().getIndex() - scalar.getStartMark().getIndex() > text.length();
         if (scalar.isPlain() && !(tagged && scalar.getTag().equals(Tag.STR))) {

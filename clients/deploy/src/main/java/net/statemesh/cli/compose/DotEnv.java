@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Files of variables, {@code .env} and {@code env_file}, as Compose reads them. No message quotes a line: it may be a password. */
+/**
+ * Parses {@code .env} and {@code env_file} files as Compose does. Findings never quote a line, because it may contain a
+ * password.
+ */
 final class DotEnv {
     private static final String BLANK = "[ \\t\\x0B\\f\\r\\u0085\\u00A0]";
     private static final Pattern BETWEEN = Pattern.compile("(?:[\\s\\u0085\\p{Z}]++|#[^\\n]*+)*+");
@@ -33,15 +36,17 @@ final class DotEnv {
     }
 
     /**
-     * @param outer variables that count before the file's own where a value names one
-     * @param into has those of earlier files
+     * Parses a file and adds its variables to {@code into}.
+     *
+     * @param outer variables that take precedence over the file's own during interpolation
+     * @param into initially holds the variables of earlier files
      */
     static void read(String text, Place file, Map<String, Value> outer, Map<String, Value> into, Findings findings) {
-        // with the line ends of old Macs, all would be the value of the first variable
+        // With CR line endings, the whole file would become the value of the first variable.
         new DotEnv(text.contains("\n") ? text : text.replace('\r', '\n'), file, outer, into, findings).statements();
     }
 
-    /** {@code format: raw}: a value is all that follows the first {@code =}. */
+    /** Parses {@code format: raw}, in which a value is everything after the first {@code =}. */
     static void readRaw(String text, Place file, Map<String, Value> outer, Map<String, Value> into) {
         List<String> lines = text.lines().map(String::stripLeading).toList();
         for (int i = 0; i < lines.size(); i++) {

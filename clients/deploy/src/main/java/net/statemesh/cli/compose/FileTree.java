@@ -5,27 +5,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** The files that a compose file may name. */
+/** Read access to the files that a compose file may reference. */
 @FunctionalInterface
 public interface FileTree {
     Entry at(Path path);
 
-    /** What is at a path. */
+    /** The result of looking up a path. */
     sealed interface Entry {}
 
-    /** There is nothing. */
+    /** The path does not exist. */
     record Missing() implements Entry {}
 
     /** A regular file that is too large to be read into memory. */
     record Large(long sizeBytes) implements Entry {}
 
-    /** Forbidden, or neither a file nor a folder; {@code why} completes a sentence that begins with its name. */
+    /**
+     * A path that is forbidden, or neither a file nor a folder. {@code why} completes a sentence that begins with its
+     * name.
+     */
     record Unreadable(String why) implements Entry {}
 
-    /** A file, or what a link leads to. */
+    /** A regular file, or the target of a symbolic link. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record File(byte[] content, boolean executable) implements Entry {}
 
-    /** Sorted names; {@code links} are those of them that are symbolic links. */
+    /** A folder with its sorted entry names. {@code links} are the entries that are symbolic links. */
     record Folder(List<String> names, Set<String> links) implements Entry {}
 }

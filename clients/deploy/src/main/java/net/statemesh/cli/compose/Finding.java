@@ -2,10 +2,10 @@
 package net.statemesh.cli.compose;
 
 /**
- * Something in a compose file that is wrong, or not kept.
+ * An error in a compose file, or a setting that the translation does not preserve.
  *
- * @param stops whether a deploy would mean something else than the file says; otherwise it is a note
- * @param next what to do; empty where nothing has to be done
+ * @param stops true if it blocks the deploy, whose result would differ from what the file means; false for a note
+ * @param next the remedy, or empty if none is needed
  */
 public record Finding(boolean stops, Place place, String why, String next) {
     @Override

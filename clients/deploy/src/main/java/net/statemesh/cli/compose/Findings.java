@@ -9,7 +9,7 @@ import java.util.Set;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.yaml.ExpansionLimit;
 
-/** Collects findings, so that all are told at once. */
+/** Collects findings, so that the user sees all of them at once. */
 final class Findings {
     private static final int MAX_FINDINGS = 1000;
 
@@ -17,17 +17,19 @@ final class Findings {
     private final ExpansionLimit limit;
     private boolean stopped;
 
-    /** @param maxChars of everything that is {@linkplain #count counted} */
+    /** Creates a collector that allows {@code maxChars} characters to be {@linkplain #count counted}. */
     Findings(long maxChars) {
         limit = new ExpansionLimit(maxChars);
     }
 
-    /** Counts a text that reading has produced. Past the limit it throws, because further findings would take more memory. */
+    /**
+     * Counts characters produced by parsing. Past the limit it throws, because further findings would take more memory.
+     */
     void count(Place at, long chars) {
         limit.count(chars, at.file());
     }
 
-    /** Counts a value that is used once more, with everything in it. */
+    /** Counts one more use of a value, including its children. */
     void count(Value value) {
         count(value.place(), value.text().length());
         value.items().forEach(this::count);
@@ -62,7 +64,7 @@ final class Findings {
         stop(value, "it is " + value.shown(), "the accepted value is " + accepted);
     }
 
-    /** A name of something that the file does not have. */
+    /** Reports a reference to an undeclared name. */
     void unknown(Value at, String kind, String name, Collection<String> known) {
         stop(
                 at,
@@ -74,7 +76,7 @@ final class Findings {
         return stopped;
     }
 
-    /** By file and line. */
+    /** Returns the findings sorted by file and line. */
     List<Finding> list() {
         return found.stream()
                 .sorted(Comparator.comparing(

@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ProbeSpec;
 
-/** A {@code healthcheck} as a readiness probe. It is no liveness probe: Compose does not restart what is unhealthy either. */
+/**
+ * Translates a {@code healthcheck} into a readiness probe. It does not become a liveness probe, because Compose does
+ * not restart unhealthy containers either.
+ */
 record HealthCheck(Value check, Amounts amounts) {
     private static final int DEFAULT_SECONDS = 30;
     private static final int DEFAULT_RETRIES = 3;
@@ -21,7 +24,9 @@ record HealthCheck(Value check, Amounts amounts) {
                 && !service.get("healthcheck", "disable").isTrue();
     }
 
-    /** @param hidden puts a text into a Secret, and gives the variable that has it */
+    /**
+     * Returns the probe. {@code hidden} stores a string in a Secret and returns the name of the variable that holds it.
+     */
     ProbeSpec probe(Secrecy secrecy, UnaryOperator<String> hidden) {
         Value test = check.get("test");
         List<String> words = test.texts().subList(1, test.items().size());
@@ -32,7 +37,7 @@ record HealthCheck(Value check, Amounts amounts) {
         List<String> command =
                 shell ? Stream.concat(Stream.of(SHELL, "-c"), words.stream()).toList() : words;
         if (test.items().stream().anyMatch(secrecy::covers)) {
-            // probes cannot name a Secret, but a shell can take the command from a variable
+            // A probe cannot reference a Secret, but a shell can read the command from a variable.
             command = List.of(SHELL, "-c", "eval \"exec $" + hidden.apply(ShellWords.quoted(command)) + "\"");
             if (!shell) {
                 amounts.findings()
@@ -46,8 +51,8 @@ record HealthCheck(Value check, Amounts amounts) {
                 null, null, new ProbeSpec.ExecProbe(command), 0, seconds("interval"), seconds("timeout"), 1, retries());
     }
 
-    /** How long Compose would wait before it calls the service unhealthy. */
-    int patienceSeconds() {
+    /** Returns how long Compose would wait before it marks the service unhealthy. */
+    int unhealthyAfterSeconds() {
         int most = ApplicationSpec.MAX_PROGRESS_DEADLINE_SECONDS;
         int start = amounts.seconds(check.get("start_period"), most).orElse(0);
         return Math.min(most, start + retries() * (seconds("interval") + seconds("timeout")));

@@ -8,7 +8,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code $NAME}, {@code ${NAME:-default}} and the like (Compose Specification, "Interpolation"). What a variable gives is not read again. */
+/**
+ * Expands {@code $NAME}, {@code ${NAME:-default}} and the like (Compose Specification, "Interpolation"). The value of a
+ * variable is not expanded again.
+ */
 final class Interpolation {
     private static final int MAX_NESTING = 32;
     private static final int MAX_CHARS = 1 << 20;
@@ -41,8 +44,8 @@ final class Interpolation {
             if (result.length() > MAX_CHARS || depth > MAX_NESTING) {
                 findings.stop(
                         place,
-                        "its variables give more than " + MAX_CHARS + " characters or " + MAX_NESTING + " levels",
-                        "write it more plainly");
+                        "its variables expand to more than " + MAX_CHARS + " characters or " + MAX_NESTING + " levels",
+                        "simplify the expression");
                 return "";
             }
             if (text.startsWith("$$", at)) {
@@ -71,7 +74,7 @@ final class Interpolation {
         return result.toString();
     }
 
-    /** The one that fits; where braces are not in pairs, the last. */
+    /** Returns the index of the matching brace, or of the last one if the braces are unbalanced. */
     private static int closingBrace(String text, int start) {
         int open = 0;
         int last = -1;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes one document of several files, with what they include and extend. */
+/** Merges compose files into one document, resolving {@code include} and {@code extends}. */
 final class Loader {
     private static final int MAX_FILES = 256;
     private static final int MAX_NESTING = 16;
@@ -19,7 +19,6 @@ final class Loader {
     private final Findings findings;
     private int filesRead;
 
-    /** The text of a compose file. */
     record Source(String text, Place start) {}
 
     Loader(ProjectFiles files) {
@@ -31,7 +30,7 @@ final class Loader {
         return load(sources, variables, List.of());
     }
 
-    /** The given ones, and below them those of the files. */
+    /** Returns the variables of the env files, overridden by {@code given}. */
     Map<String, Value> variables(Map<String, Value> given, List<Path> envFiles, Place named) {
         Map<String, Value> variables = new HashMap<>();
         for (Path file : envFiles) {
@@ -41,13 +40,16 @@ final class Loader {
         return variables;
     }
 
-    /** {@code .env}, where there is one. Python's virtual environments are folders of that name. */
+    /**
+     * Returns the folder's {@code .env} file, if any. A folder of that name is ignored, because Python's virtual
+     * environments use it.
+     */
     List<Path> defaultEnvFile(Path folder) {
         Path file = folder.resolve(".env");
         return files.exists(file) && !(files.tree().at(file) instanceof FileTree.Folder) ? List.of(file) : List.of();
     }
 
-    /** @param including the files whose {@code include} led here */
+    /** Loads and merges files. {@code including} is the chain of files that included them, for detecting cycles. */
     private Value load(List<Source> sources, Map<String, Value> variables, List<String> including) {
         Value merged = Value.nothing(sources.getFirst().start());
         for (Source source : sources) {
@@ -75,7 +77,7 @@ final class Loader {
                 .toList();
     }
 
-    /** What the including file says about the same service or volume goes on top. */
+    /** Merges in the included files. The including file overrides them. */
     private Value withIncluded(Value document, Map<String, Value> variables, List<String> chain) {
         Value included = document.withFields(Map.of());
         for (Value include : document.get("include").each()) {
@@ -146,11 +148,11 @@ final class Loader {
 
     private Optional<Source> source(Value written, Path folder) {
         if (written.text().contains("://") || written.text().startsWith("git@")) {
-            findings.stop(written, "files are not fetched", "download it, and name its path");
+            findings.stop(written, "remote files are not supported", "download the file, and use its path");
             return Optional.empty();
         }
         if (++filesRead > MAX_FILES) {
-            findings.stop(written, "more than " + MAX_FILES + " files are included or extended", "put some together");
+            findings.stop(written, "more than " + MAX_FILES + " files are included or extended", "merge some of them");
             return Optional.empty();
         }
         Path path = files.path(written);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Brings what can be written in several ways to one, so that files can be merged. */
+/** Normalizes the short forms of a service's fields to the long syntax, so that files can be merged. */
 record LongSyntax(Map<String, Value> variables, Findings findings) {
     Value service(Value service) {
         return service.change("build", build -> mapping(build, "context").change("args", this::inherited))
@@ -31,7 +31,7 @@ record LongSyntax(Map<String, Value> variables, Findings findings) {
         return command.isScalar() ? ShellWords.split(command, findings) : command;
     }
 
-    /** A name without a value has that of the project's variable, if there is one. */
+    /** Gives each name without a value the value of the project's variable, if that is set. */
     private Value inherited(Value pairs) {
         return pairs(pairs).changeEach((name, value) -> {
             Value set = variables.get(name);
@@ -41,7 +41,7 @@ record LongSyntax(Map<String, Value> variables, Findings findings) {
         });
     }
 
-    /** {@code [SOURCE:]TARGET[:OPTIONS]}; a source that looks like a path is one. */
+    /** Parses {@code [SOURCE:]TARGET[:OPTIONS]}. A source that looks like a path makes a bind mount. */
     private Value mount(Value mount) {
         if (!mount.isScalar()) {
             return mount.change("target", target -> target.part(withoutSlash(target.text())));

@@ -7,14 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A later file on top of an earlier one, or a service on the one it extends (Compose Specification, "Merge and override"). */
+/**
+ * Merges a later file into an earlier one, or a service into the one that it extends (Compose Specification, "Merge and
+ * override").
+ */
 final class Merge {
     private static final Set<String> COMMANDS = Set.of("command", "entrypoint", "test");
     private static final Set<String> VARIABLES = Set.of("environment", "args");
 
     private Merge() {}
 
-    /** Both in {@link LongSyntax}. Tags stay, since there may be more below; {@link #settled} ends that. */
+    /**
+     * Merges two values in {@link LongSyntax}. Merge tags are kept for further merges until {@link #settled} is called.
+     */
     static Value of(Value base, Value over) {
         return merged(base, over, "", false);
     }
@@ -39,7 +44,7 @@ final class Merge {
         return base.withFields(fields);
     }
 
-    /** Without what was reset; of items that mean the same thing, the last in the place of the first. */
+    /** Removes reset fields and duplicate list items. The last duplicate takes the position of the first. */
     static Value settled(Value value) {
         return settled(value, "");
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
 
-/** The names under which services find each other. Docker takes any word for one; a zone takes labels of the DNS. */
+/** Computes the host names by which services find each other. Docker accepts any name, but a zone needs DNS labels. */
 final class Names {
     private static final Pattern RESOLVED = Pattern.compile("(?i)[a-z]([-a-z0-9]{0,61}[a-z0-9])?");
     private static final Pattern HOST_VARIABLE = Pattern.compile("(?i)HOST|SERVER|ADDR|ENDPOINT|URL|URI");
@@ -26,7 +26,12 @@ final class Names {
     private final Map<String, String> owners = new HashMap<>();
     private final Map<String, Value> unresolved = new LinkedHashMap<>();
 
-    /** @param embedded whether StateMesh's own DNS answers, which resolves {@code my_db} to the Service {@code my-db} */
+    /**
+     * Checks that the services have distinct labels.
+     *
+     * @param embedded whether the zone uses StateMesh's DNS, which resolves {@code my_db} to the Service
+     *     {@code my-db}
+     */
     Names(ComposeProject project, boolean embedded) {
         this.embedded = embedded;
         this.project = project;
@@ -39,12 +44,12 @@ final class Names {
         });
     }
 
-    /** What a service or volume is called in a zone. */
+    /** Returns the name that a service or volume has in a zone. */
     static String label(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
     }
 
-    /** Its own and its aliases, as far as a Service can have them. */
+    /** Returns those of a service's name and aliases that are valid Service names. */
     List<String> of(String name) {
         Value service = project.get("services", name);
         List<Value> written =
@@ -73,7 +78,7 @@ final class Names {
             String host = embedded ? lower.replace('_', '-') : lower;
             if (RESOLVED.matcher(host).matches()) {
                 String owner = owners.computeIfAbsent(host, free -> name);
-                // two services with the same label are reported by the constructor
+                // The constructor reports two services with the same label.
                 if (!owner.equals(name) && !host.equals(label(name))) {
                     project.findings()
                             .stop(alias, "'" + host + "' already resolves to '" + owner + "'", "choose another name");
@@ -86,7 +91,10 @@ final class Names {
         return List.copyOf(names);
     }
 
-    /** After {@link #of} for all: a name that leads nowhere stops the deploy if a service is seen to ask for it. */
+    /**
+     * Reports the names that will not resolve. Such a name blocks the deploy if a service appears to use it. Call this
+     * after {@link #of} for all services.
+     */
     void checkUse(Map<String, ApplicationSpec> specs) {
         unresolved.forEach((name, written) -> {
             String why =
@@ -97,8 +105,8 @@ final class Names {
                     .findFirst()
                     .ifPresentOrElse(
                             user -> project.findings()
-                                    .stop(written, why + "; '" + user.getKey() + "' uses it", "rename it, there too"),
-                            () -> project.findings().note(written, why, "rename it, if a service asks for it"));
+                                    .stop(written, why + "; '" + user.getKey() + "' uses it", "rename it in both places"),
+                            () -> project.findings().note(written, why, "rename it, if a service uses it"));
         });
     }
 

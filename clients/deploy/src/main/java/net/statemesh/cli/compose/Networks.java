@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Who reaches whom: services that share a network. All services of the file count, so that a profile changes no wall. */
+/**
+ * Determines which services may reach each other: those that share a network. All services of the file count, so that
+ * the choice of profiles does not change the network policies.
+ */
 record Networks(ComposeProject project) {
     private static final String DEFAULT = "default";
 
@@ -28,7 +31,7 @@ record Networks(ComposeProject project) {
         }
     }
 
-    /** The other services that it shares a network with. */
+    /** Returns the other services that share a network with this one. */
     List<String> peers(String service) {
         return project.get("services").fields().keySet().stream()
                 .filter(other -> !other.equals(service) && !Collections.disjoint(of(service), of(other)))
@@ -36,13 +39,13 @@ record Networks(ComposeProject project) {
                 .toList();
     }
 
-    /** Whether some service of the file must not reach it. */
-    boolean isWalled(String service) {
+    /** Whether some service of the file must not reach this one. A service on an external network is never isolated. */
+    boolean isIsolated(String service) {
         return peers(service).size() < project.get("services").fields().size() - 1
                 && of(service).stream().noneMatch(name -> ServiceMounts.isExternal(project.get("networks", name)));
     }
 
-    /** Whether it has no way out. */
+    /** Whether all of the service's networks are internal, so that it has no outside access. */
     boolean isInternal(String service) {
         return of(service).stream()
                 .allMatch(name -> project.get("networks", name, "internal").isTrue());

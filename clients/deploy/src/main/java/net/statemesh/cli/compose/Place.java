@@ -4,11 +4,11 @@ package net.statemesh.cli.compose;
 import java.nio.file.Path;
 
 /**
- * Where something is written.
+ * A location in a compose file.
  *
- * @param line counted from 1; 0 for the file as a whole
- * @param path {@code services.web.ports[0]}
- * @param folder that relative paths written there start from
+ * @param line counted from 1, or 0 for the whole file
+ * @param path the field, such as {@code services.web.ports[0]}
+ * @param folder the base of relative paths that are written there
  */
 public record Place(String file, int line, String path, Path folder) {
     Place field(String name, int at) {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import net.statemesh.api.application.ContainerSpec;
 import org.jspecify.annotations.Nullable;
 
-/** {@code [[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]}, with ranges, as one mapping for each port. */
+/** Expands {@code [[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]}, including ranges, into one mapping per port. */
 final class PortSyntax {
     private static final int MAX_PORT = 65_535;
     private static final String RANGE = "(\\d{1,5})(?:-(\\d{1,5}))?";
@@ -73,7 +73,7 @@ final class PortSyntax {
         return port.withFields(fields);
     }
 
-    /** 0 for a range that ends beyond the last port. */
+    /** Returns the number of ports in a range, or 0 if it ends above 65535. */
     private static int count(String first, @Nullable String last) {
         int end = Integer.parseInt(last == null ? first : last);
         return end > MAX_PORT ? 0 : end - Integer.parseInt(first) + 1;

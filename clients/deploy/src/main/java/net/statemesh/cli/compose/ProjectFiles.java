@@ -9,10 +9,10 @@ import java.util.Optional;
 import net.statemesh.cli.yaml.Encodings;
 
 /**
- * Reads what a compose file names; what cannot be read is a finding at the line that names it.
+ * Reads the files that a compose file references. An unreadable file becomes a finding at the referencing line.
  *
- * @param root the project's folder, absolute
- * @param home what {@code ~} stands for
+ * @param root the project's absolute folder
+ * @param home the expansion of {@code ~}
  */
 record ProjectFiles(FileTree tree, Path root, Path home, Findings findings) {
     Path path(Value written) {
@@ -28,7 +28,7 @@ record ProjectFiles(FileTree tree, Path root, Path home, Findings findings) {
         }
     }
 
-    /** As people know it. */
+    /** Returns the path for messages, relative to the project if it is inside. */
     String name(Path path) {
         return path.startsWith(root) && !path.equals(root)
                 ? root.relativize(path).toString()

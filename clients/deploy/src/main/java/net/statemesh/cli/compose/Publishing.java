@@ -10,14 +10,15 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
 
 /**
- * Ports of a service, and which one gets a public address. Under Compose a published port is mostly open to one machine, and here it would
- * be to the world; so only a port that is known to serve the web gets one, and each is named either way.
+ * Collects a service's ports and chooses the one that gets a public address. Under Compose a published port is usually
+ * reachable from one machine, but here it would be open to the internet. Therefore only a port that is known to serve
+ * HTTP is chosen, and a note reports every decision that the file did not request.
  */
 record Publishing(Value service, Findings findings) {
     private static final Set<Integer> WEB_PORTS =
             Set.of(80, 2368, 3000, 3001, 4000, 4200, 5000, 5173, 8000, 8080, 8081);
 
-    /** Images that answer for their data by HTTP, on ports that may be among those. */
+    /** Matches images of data stores, which may expose their data over HTTP on one of the web ports. */
     private static final Pattern STORES = Pattern.compile(
             "db$|sql|postgres$|mongo$|redis$|valkey|cockroach|dynamo|clickhouse|elasticsearch|opensearch$|solr|weaviate|chroma"
                     + "|qdrant|milvus|typesense|meilisearch|dgraph|aerospike|yugabyte|trino|etcd|registry$");
@@ -33,10 +34,10 @@ record Publishing(Value service, Findings findings) {
                 .toList();
     }
 
-    /** None or one: an application has one generated host. */
+    /** Returns at most one entrypoint, because an application has one generated host name. */
     List<Entrypoint> entrypoints() {
         List<Value> published = service.get("ports").items();
-        Optional<Value> chosen = Stream.concat(published.stream().filter(Publishing::isSaidToBeWeb), published.stream())
+        Optional<Value> chosen = Stream.concat(published.stream().filter(Publishing::isDeclaredHttp), published.stream())
                 .filter(port -> obstacle(port).isEmpty())
                 .findFirst();
         for (Value port : published) {
@@ -46,11 +47,11 @@ record Publishing(Value service, Findings findings) {
 
             findings.note(
                     port,
-                    "it gets no public address: " + obstacle(port).orElse("a service has one")
+                    "it gets no public address: " + obstacle(port).orElse("a service can have only one")
                             + "; services reach it by name",
                     chosen.isEmpty() && isTcp(port) && !isStore() ? ASK : "");
         }
-        chosen.filter(port -> !isSaidToBeWeb(port))
+        chosen.filter(port -> !isDeclaredHttp(port))
                 .ifPresent(port -> findings.note(
                         port,
                         "port " + target(port) + " gets a public https address",
@@ -66,11 +67,11 @@ record Publishing(Value service, Findings findings) {
         if (port.get("host_ip").isGiven() && !port.get("host_ip").text().matches("0\\.0\\.0\\.0|::|")) {
             return Optional.of("it is published to " + port.get("host_ip").shown() + " alone");
         }
-        if (isSaidToBeWeb(port)) {
+        if (isDeclaredHttp(port)) {
             return Optional.empty();
         }
         if (isStore()) {
-            return Optional.of("it looks like that of a database");
+            return Optional.of("it looks like a database port");
         }
         boolean web =
                 WEB_PORTS.contains(target(port)) || port.get("published").text().equals("80");
@@ -93,7 +94,7 @@ record Publishing(Value service, Findings findings) {
                 new PortSpec(null, target(port), isTcp(port) ? PortSpec.Protocol.TCP : PortSpec.Protocol.UDP));
     }
 
-    private static boolean isSaidToBeWeb(Value port) {
+    private static boolean isDeclaredHttp(Value port) {
         return port.get("app_protocol").text().equalsIgnoreCase("http");
     }
 

@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which texts belong into a Secret. Compose files pass most passwords as variables, and everybody who may see an Application reads these.
+ * Decides which values belong in a Secret. Compose files pass most passwords as variables, which every user who can
+ * read the Application would see.
  *
- * @param sources variables that the file's {@code secrets} are taken from
- * @param files that they are taken from, and those of {@code env_file}
+ * @param sources the variables from which the file's {@code secrets} are taken
+ * @param files the files from which they are taken, and all {@code env_file} entries
  */
 record Secrecy(Set<String> sources, Set<Path> files) {
     static final Secrecy BY_LOOKS = new Secrecy(Set.of(), Set.of());

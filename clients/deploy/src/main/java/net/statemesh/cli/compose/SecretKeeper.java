@@ -3,9 +3,9 @@ package net.statemesh.cli.compose;
 
 import java.util.Map;
 
-/** Says in which Secret confidential values of a service are to be found. It writes none. */
+/** Names the Secrets for a service's confidential values. It does not write them. */
 @FunctionalInterface
 public interface SecretKeeper {
-    /** The name of a Secret with exactly these keys and contents. */
+    /** Returns the name of a Secret with exactly these keys and values. */
     String keep(String service, Map<String, byte[]> data);
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import net.statemesh.cli.text.Nearest;
 import org.jspecify.annotations.Nullable;
 
-/** Which services are deployed, and in which order. */
+/** Selects the services to deploy and orders them by their dependencies. */
 final class Selection {
     static final String HEALTHY = "service_healthy";
     static final String COMPLETED = "service_completed_successfully";
@@ -22,7 +22,9 @@ final class Selection {
     private final Set<String> active = new HashSet<>();
     private final Map<String, Integer> depths = new LinkedHashMap<>();
 
-    /** @param only the one service that is wanted, with those it needs; without it all of the profiles */
+    /**
+     * Selects the service {@code only} with its dependencies or, if that is null, all services of the active profiles.
+     */
     Selection(ComposeProject project, List<String> profiles, @Nullable String only) {
         this.project = project;
         this.findings = project.findings();
@@ -47,7 +49,7 @@ final class Selection {
                 .forEach(name -> depth(name, new ArrayList<>()));
     }
 
-    /** Each after those it needs, and as early as it can be. */
+    /** Returns the services in dependency order, each as early as possible. */
     List<String> inOrder() {
         return depths.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
@@ -55,14 +57,14 @@ final class Selection {
                 .toList();
     }
 
-    /** By {@code depends_on} and {@code links}, with where that is said. */
+    /** Returns the active dependencies from {@code depends_on} and {@code links}, each with its declaration. */
     Map<String, Value> needs(String name) {
         Map<String, Value> needs = written(name);
         needs.keySet().retainAll(active);
         return needs;
     }
 
-    /** Whether it runs to its end, and not for ever. */
+    /** Whether the service runs to completion, because it is marked so or another service waits for that. */
     boolean runsOnce(String name) {
         return project.get("services", name, "x-statemesh", "once").isTrue()
                 || services.values().stream()

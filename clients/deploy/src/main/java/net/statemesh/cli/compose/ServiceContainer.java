@@ -16,12 +16,15 @@ import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.ProbeSpec;
 import org.jspecify.annotations.Nullable;
 
-/** The one container of a service: its process, variables, limits and health. */
+/** Translates a service into its single container: the process, variables, resources and probe. */
 final class ServiceContainer {
     private static final Pattern VARIABLE_NAME = Pattern.compile("[-._a-zA-Z][-._a-zA-Z0-9]{0,252}");
     private static final String HOST = "$(" + EnvVariable.INGRESS_DOMAIN + ")";
 
-    /** A limit reserves nothing under Compose, and all of it in a zone unless less is asked for. */
+    /**
+     * The default request if there is a limit. A limit reserves nothing under Compose, but a zone would reserve all of
+     * it.
+     */
     private static final long LEAST_CPU_MILLIS = 20;
 
     private static final long LEAST_MEMORY_BYTES = 32L << 20;
@@ -35,7 +38,9 @@ final class ServiceContainer {
     private final boolean embedded;
     private int hiddenTexts;
 
-    /** @param embedded whether StateMesh's own node agents run the container */
+    /**
+     * Creates a translator. {@code embedded} says whether StateMesh's agents, rather than kubelets, run the container.
+     */
     ServiceContainer(ComposeProject project, Value service, Secrecy secrecy, boolean embedded) {
         this.embedded = embedded;
         this.project = project;
@@ -76,7 +81,10 @@ final class ServiceContainer {
                 .withProbes(health, null, null);
     }
 
-    /** The others are confidential. What is kept in an {@code env_file} is mostly kept there to be out of sight. */
+    /**
+     * Returns the plain variables and collects the confidential ones. Values from an {@code env_file} count as
+     * confidential, because that is usually why they are there.
+     */
     private List<EnvVariable> plainVariables() {
         List<EnvVariable> plain = new ArrayList<>();
         project.environment(service).forEach((name, value) -> {
@@ -116,7 +124,10 @@ final class ServiceContainer {
         return variable;
     }
 
-    /** Nodes read {@code $(NAME)} and {@code $$}; of all that, only the generated host is meant. */
+    /**
+     * Escapes {@code $}, because nodes expand {@code $(NAME)} and {@code $$}. Only the reference to the generated host
+     * is kept.
+     */
     private static String literal(String text) {
         return text.replace("$", "$$").replace("$" + HOST, HOST);
     }

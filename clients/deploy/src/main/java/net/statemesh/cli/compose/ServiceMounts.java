@@ -23,7 +23,7 @@ import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Mounts;
 
-/** Volumes, bind mounts, tmpfs, secrets and configs of a service as the mounts of an application. */
+/** Translates a service's volumes, bind mounts, tmpfs, secrets and configs into the mounts of an application. */
 final class ServiceMounts {
     static final String SECRETS = "/run/secrets/";
 
@@ -65,7 +65,7 @@ final class ServiceMounts {
         this.keeper = keeper;
     }
 
-    /** Of a secret or config, in the container. */
+    /** Returns the container path of a secret or config. */
     static String target(Value reference, String folder) {
         String target = reference.get("target").or(reference.get("source")).text();
         return target.startsWith("/") ? target : folder + target;
@@ -88,7 +88,7 @@ final class ServiceMounts {
     }
 
     void addTo(ApplicationSpecBuilder spec) {
-        // a file that is mounted into a mounted folder takes the place of the folder's own
+        // Sort by target, so that a file mounted into a mounted folder replaces the folder's own.
         service.get("volumes").items().stream()
                 .sorted(Comparator.comparing(mount -> mount.get("target").text()))
                 .forEach(this::mount);
@@ -238,7 +238,7 @@ final class ServiceMounts {
                     bind.mount(), "the container gets a read-only copy, which the next deploy updates", "add :ro");
         }
         if (!copied.containsKey(target)) {
-            // as under Compose, the folder hides what the image has there
+            // As under Compose, the folder hides the image's files at that path.
             scratch.add(new Mounts.Scratch(target, Quantities.ofBytes(DEFAULT_SCRATCH_BYTES)));
         }
         copied.forEach((path, source) -> project.files()
@@ -247,7 +247,10 @@ final class ServiceMounts {
                         file(path, file.content(), file.executable() ? "0755" : "0644", secrecy.coversFile(source))));
     }
 
-    /** Secrets must stay out of images, and a mount above the target would hide the files. */
+    /**
+     * Adds a large bind mount to the image if that is safe. Secrets must stay out of images, and a mount above the
+     * target would hide the files.
+     */
     private void addToImage(Value mount, String target, BindMount.Copies copies) {
         String tooLarge = "the service's mounts have more than " + Mounts.MAX_OF_A_KIND + " files or "
                 + (Mounts.MAX_FILES_BYTES >> 10) + " KiB";
@@ -305,7 +308,7 @@ final class ServiceMounts {
         });
     }
 
-    /** Files are root's; one that was to be somebody else's is readable for all in the container, or he could not read it. */
+    /** Returns the file mode. Root owns all such files, so a file meant for another owner is made world-readable. */
     private String mode(Value reference) {
         String mode = amounts.mode(reference.get("mode")).orElse("0444");
         if (reference.get("uid").textOr("0").equals("0")

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A command in one text as the words that Compose makes of it: by quotes and backslashes, and without a shell. */
+/** Splits a command string into words as Compose does: by quotes and backslashes, without a shell. */
 final class ShellWords {
     private static final String OPERATORS = ";&|<>";
     private static final String IN_A_SHELL = "write a list, or sh -c '…' for a shell";
@@ -36,7 +36,7 @@ final class ShellWords {
                 begun = true;
             } else if (quote == 0 && OPERATORS.indexOf(letter) >= 0) {
                 findings.note(
-                        command, "no shell reads it: as under Compose, it ends before '" + letter + "'", IN_A_SHELL);
+                        command, "it is not run by a shell, so, as under Compose, it ends before '" + letter + "'", IN_A_SHELL);
                 begun &= letter != '>' || !word.toString().matches("[0-9].*");
                 break;
             } else if (quote == 0 && " \t\r\n".indexOf(letter) >= 0) {
@@ -60,14 +60,17 @@ final class ShellWords {
                 words.stream().map(each -> word(each, words, command)).toList());
     }
 
-    /** For a shell, which is to find the same words again. */
+    /** Quotes words so that a shell splits the result into the same words. */
     static String quoted(List<String> words) {
         return words.stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
     }
 
-    /** A variable counts for the words that have its value, and for all where it was split itself. */
+    /**
+     * Creates a word that records the variables whose values it contains. A value that spans several words is recorded
+     * in all words.
+     */
     private static Value word(String word, List<String> words, Value command) {
         Map<String, String> variables = new HashMap<>(command.variables());
         variables

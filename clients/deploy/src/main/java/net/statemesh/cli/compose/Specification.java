@@ -8,11 +8,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import net.statemesh.cli.text.Nearest;
 
-/** Which keys a compose file can have, and of which shape; with {@link Unsupported} all of the Compose Specification. */
+/**
+ * Checks the keys and value types of a compose file. Together with {@link Unsupported}, it covers the whole Compose
+ * Specification.
+ */
 final class Specification {
     /**
-     * A mapping and its keys. After a key its shapes: t(ext), l(ist), m(apping), b(oolean), or ? for what is of no use in a zone and not
-     * looked at; without any, a text. Mappings and lists that have no line hold texts.
+     * Each line has a mapping's path and its keys. A key is followed by its allowed types: t (string, the default), l
+     * (list), m (mapping), b (boolean), or ? (ignored and unchecked). Mappings and lists without a line contain
+     * strings.
      */
     private static final String KEYS = """
             : name version include:l services:m volumes:m networks:m secrets:m configs:m

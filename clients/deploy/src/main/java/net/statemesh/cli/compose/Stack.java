@@ -18,23 +18,26 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.PortSpec;
 
 /**
- * What a compose project is in a zone.
+ * The translation of a compose project into workloads.
  *
- * @param name tells its objects from those of other compose files in the same project
- * @param workloads each after those it needs; of no use where a finding stops the deploy
- * @param declared names of all services of the file, also those that are not deployed now
+ * @param name distinguishes its objects from those of other compose files in the same project
+ * @param workloads in dependency order; unusable if a finding blocks the deploy
+ * @param declared the names of all services of the file, including those that are not deployed now
  */
 public record Stack(String name, List<Workload> workloads, Set<String> declared, List<Finding> findings) {
-    /** On all that is written for a compose file: the name of its stack. */
+    /** The label with the stack's name, on every object that is written for a compose file. */
     public static final String LABEL = ApiGroup.GROUP + "/compose-project";
 
-    /** The name of the workload that it is written for. */
+    /** The label with the name of the workload that an object belongs to. */
     public static final String WORKLOAD_LABEL = ApiGroup.GROUP + "/compose-service";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int DIGEST_CHARS = 8;
 
-    /** With the images that were built, and with what follows from them. */
+    /**
+     * Returns the stack with the built images, and with restart nonces for workloads that restart with their
+     * dependencies.
+     */
     public Stack built(Function<Workload, String> images) {
         Map<String, Workload> done = new LinkedHashMap<>();
         for (Workload each : workloads) {
@@ -51,7 +54,7 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
         return new Stack(name, List.copyOf(done.values()), declared, findings);
     }
 
-    /** All objects of a workload but Secrets, in the order of writing; the last is its Application. */
+    /** Returns a workload's objects, except Secrets, in write order. The Application is last. */
     public List<ObjectNode> objects(Workload workload) {
         List<ObjectNode> objects = new ArrayList<>();
         workload.reach().names().forEach(host -> objects.add(service(workload, host)));
@@ -60,7 +63,10 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
         return objects;
     }
 
-    /** Without an address of its own, a name leads to the replicas on every port; as under Compose, also before they are healthy. */
+    /**
+     * Returns the Service for one host name. Unless the address is fixed, it is headless, so that the name reaches
+     * replicas on every port and, as under Compose, before they are healthy.
+     */
     private ObjectNode service(Workload workload, String host) {
         ObjectNode service = object("v1", "Service", host, workload);
         ObjectNode spec = service.putObject("spec");
@@ -90,7 +96,7 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
         return object;
     }
 
-    /** Specs name Secrets and hold none of their values, so this tells nothing about those. */
+    /** Hashes specs. They contain only the names of Secrets, so the hash reveals no secret value. */
     private static String digest(List<ApplicationSpec> specs) {
         byte[] text = JSON.valueToTree(specs).toString().getBytes(StandardCharsets.UTF_8);
         return UUID.nameUUIDFromBytes(text).toString().substring(0, DIGEST_CHARS);

@@ -26,10 +26,10 @@ import net.statemesh.cli.manifest.Schema;
 import net.statemesh.images.BuildOptions;
 import org.jspecify.annotations.Nullable;
 
-/** From a compose project to what it is in a zone. */
+/** Translates a compose project into a {@link Stack}. */
 public final class Translation {
-    /** Programs that look a name up when they start, and never again. */
-    private static final Pattern ASKS_ONCE = Pattern.compile("(.*/)?(nginx|openresty|haproxy)[^/]*");
+    /** Matches proxies that resolve a name only at startup. */
+    private static final Pattern RESOLVES_ONCE = Pattern.compile("(.*/)?(nginx|openresty|haproxy)[^/]*");
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Schema SCHEMA = Schema.ofApplications();
@@ -59,9 +59,9 @@ public final class Translation {
     }
 
     /**
-     * With all findings, also those of reading.
+     * Translates a project for a zone with the embedded API server. The result includes the findings from reading.
      *
-     * @param only the one service that is wanted, with those it needs; without it all of the profiles
+     * @param only the one service to deploy with its dependencies, or null for all services of the profiles
      */
     public static Stack of(
             ComposeProject project,
@@ -72,7 +72,10 @@ public final class Translation {
         return of(project, profiles, only, zone, true, keeper);
     }
 
-    /** As the other form; {@code embedded} is false for a zone on an existing cluster, whose kubelets and DNS support less. */
+    /**
+     * Translates a project. {@code embedded} is false for a zone on an existing cluster, whose kubelets and DNS support
+     * less.
+     */
     public static Stack of(
             ComposeProject project,
             List<String> profiles,
@@ -80,7 +83,7 @@ public final class Translation {
             ZoneSettings zone,
             boolean embedded,
             SecretKeeper keeper) {
-        // of a file that was misread, the rest would be named for mistakes that it does not have
+        // Translating a misread file would report spurious errors.
         List<Workload> workloads = project.findings().stopped()
                 ? List.of()
                 : new Translation(project, new Selection(project, profiles, only), embedded, keeper).workloads(zone);
@@ -182,7 +185,7 @@ public final class Translation {
         if (HealthCheck.isIn(service)) {
             spec.progressDeadlineSeconds(Math.max(
                     ApplicationSpec.DEFAULT_PROGRESS_DEADLINE_SECONDS,
-                    new HealthCheck(service.get("healthcheck"), amounts).patienceSeconds()));
+                    new HealthCheck(service.get("healthcheck"), amounts).unhealthyAfterSeconds()));
         }
         Map<String, String> annotations = new TreeMap<>();
         service.get("annotations").fields().forEach((key, value) -> {
@@ -194,7 +197,7 @@ public final class Translation {
         });
         List<String> peers = labels(networks.peers(name).stream());
         return spec.annotations(annotations)
-                .access(networks.isWalled(name) ? new Access(peers) : null)
+                .access(networks.isIsolated(name) ? new Access(peers) : null)
                 .egress(networks.isInternal(name) ? new Egress(peers, List.of()) : null)
                 .build();
     }
@@ -233,7 +236,7 @@ public final class Translation {
 
     private void noteStaleAddresses(Value service, Map<String, Value> needs) {
         needs.forEach((name, need) -> {
-            if (ASKS_ONCE.matcher(service.get("image").text()).matches()
+            if (RESOLVES_ONCE.matcher(service.get("image").text()).matches()
                     && !selection.runsOnce(name)
                     && !project.get("services", name, "x-statemesh", "fixed_address")
                             .isTrue()) {
@@ -246,7 +249,7 @@ public final class Translation {
         });
     }
 
-    /** By the rules for every application, so that these are told with a line, too. */
+    /** Runs the general Application validation here, so that its errors also have a file and line. */
     private void validate(Workload workload, ZoneSettings zone) {
         List<Violation> violations = new ArrayList<>(SCHEMA.check(JSON.valueToTree(workload.spec())));
         violations.addAll(ApplicationValidation.check(workload.name(), workload.spec(), zone, HostOwners.UNKNOWN));

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Keys of the Compose Specification that are not kept: whether that stops a deploy, why, and what to do. */
+/** Reports the keys of the Compose Specification that a zone does not support, as errors or as notes. */
 final class Unsupported {
-    /** Mapping | keys, each with the values after = that are as good as none | stop or note | why | what to do. */
+    /** The columns are: mapping, keys (with harmless values after =), stop or note, reason, remedy. */
     private static final String TABLE = """
             services.* | privileged devices device_cgroup_rules use_api_socket userns_mode cgroup=private cgroup_parent \
             | stop | containers cannot have privileged access to nodes, which other projects share | remove the key, or the service
@@ -84,7 +84,7 @@ final class Unsupported {
                 .toList();
     }
 
-    /** Of this value and all in it; {@code pattern} says what it is: {@code services.*}. */
+    /** Checks a value and its children. {@code pattern} is the value's path, such as {@code services.*}. */
     static void check(Value value, String pattern, Findings findings) {
         for (Rule rule : RULES) {
             Value given = value.get(rule.key());

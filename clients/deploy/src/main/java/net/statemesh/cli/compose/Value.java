@@ -8,9 +8,9 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * A part of a compose file that remembers where it was written, whichever files it was merged from.
+ * A node of a compose document that keeps its source location through merges.
  *
- * @param variables those that went into the text, with what each gave
+ * @param variables the variables that were interpolated into the text, with their values
  */
 record Value(
         Kind kind,
@@ -22,16 +22,16 @@ record Value(
         Merging merging) {
 
     enum Kind {
-        /** Not written, or written without a value. */
+        /** The key is absent or has no value. */
         NOTHING,
         TEXT,
-        /** Its text is decimal, however it was written. */
+        /** The text is in decimal, however the number was written. */
         NUMBER,
         LIST,
         MAP
     }
 
-    /** How it meets what earlier files say: without a tag, {@code !override}, {@code !reset}. */
+    /** How a value combines with earlier files: untagged, {@code !override} or {@code !reset}. */
     enum Merging {
         MERGE,
         OVERRIDE,
@@ -50,7 +50,7 @@ record Value(
         return new Value(kind, place, text, variables, List.of(), Map.of(), Merging.MERGE);
     }
 
-    /** A part of this text. */
+    /** Returns a string value with the same location and variables. */
     Value part(String part) {
         return scalar(Kind.TEXT, place, part, variables);
     }
@@ -69,7 +69,7 @@ record Value(
         return withFields(more);
     }
 
-    /** With the field changed, if it has a value. */
+    /** Returns a copy with the field transformed, if the field has a value. */
     Value change(String name, UnaryOperator<Value> change) {
         return get(name).isGiven() ? with(name, change.apply(get(name))) : this;
     }
@@ -84,7 +84,7 @@ record Value(
         return new Value(kind, place, text, variables, items, fields, how);
     }
 
-    /** Nothing, at the place of the nearest that is there, for what is missing. */
+    /** Returns the value at a path. A missing value is {@code NOTHING}, located at its nearest existing ancestor. */
     Value get(String... path) {
         Value at = this;
         for (String name : path) {
@@ -101,7 +101,7 @@ record Value(
         return isGiven() ? text : otherwise;
     }
 
-    /** Its items, or itself where one may stand for a list. */
+    /** Returns the items of a list, or a single value as a list of one. */
     List<Value> each() {
         return kind == Kind.LIST || !isGiven() ? items : List.of(this);
     }
@@ -126,7 +126,7 @@ record Value(
         return text.matches("(?i)false|no|n|off");
     }
 
-    /** For messages. */
+    /** Describes the value for messages, hiding text that looks secret. */
     String shown() {
         return switch (kind) {
             case NOTHING -> "empty";

@@ -6,11 +6,11 @@ import net.statemesh.api.application.ApplicationSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a service becomes: an Application. One that runs once has no replicas, and is there for its run.
+ * The Application that a service becomes. For a service that runs once, it has no replicas and only defines the run.
  *
- * @param name in the zone
- * @param spec with {@link #UNBUILT} as its image until a {@code build} is done
- * @param needs workloads that have to serve, or to have completed, before it is written
+ * @param name its name in the zone
+ * @param spec has the image {@link #UNBUILT} until its {@code build} is done
+ * @param needs the workloads that must serve, or have completed, before it is written
  */
 public record Workload(
         String name,
@@ -22,21 +22,22 @@ public record Workload(
         Reach reach) {
     public static final String UNBUILT = "to-be-built";
 
-    /** What its end means. */
+    /** What it means when the service exits. */
     public enum Life {
-        /** It is done. */
+        /** The service has completed. */
         ONCE,
-        /** It has failed; it is started again all the same. */
+        /** The service has failed, but is restarted anyway. */
         LASTING,
-        /** The file says that it is to be started again, which many services rely on until their database is there. */
+        /** The file asks for restarts, on which many services rely until their database is up. */
         RESTARTING
     }
 
     /**
-     * How others find it.
+     * How other services find the workload.
      *
-     * @param fixedAddress its names lead to one address with the declared ports, and not to the replicas themselves
-     * @param renewedWith needs whose change replaces its replicas, too
+     * @param fixedAddress whether its names resolve to one Service address with the declared ports, instead of to
+     *     the replicas
+     * @param renewedWith the dependencies whose changes also replace its replicas
      */
     public record Reach(List<String> names, boolean fixedAddress, List<String> renewedWith) {}
 

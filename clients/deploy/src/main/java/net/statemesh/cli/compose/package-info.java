@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Compose files (compose-spec.io) as Applications. Pure: {@link net.statemesh.cli.compose.ComposeProject} reads files and variables as
- * Compose does, and {@link net.statemesh.cli.compose.Translation} says what they become in a zone and what cannot be kept.
+ * Translates compose files (compose-spec.io) into Applications, without I/O.
+ * {@link net.statemesh.cli.compose.ComposeProject} reads files and variables as Compose does, and
+ * {@link net.statemesh.cli.compose.Translation} produces the workloads and reports what is unsupported.
  */
 @NullMarked
 package net.statemesh.cli.compose;

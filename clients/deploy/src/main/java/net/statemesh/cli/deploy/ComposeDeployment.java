@@ -23,7 +23,7 @@ import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
 
-/** Deploys compose files. Until everything is checked and built, nothing is written. */
+/** Deploys compose files. It writes no application until all services are validated and built. */
 final class ComposeDeployment {
     private static final int MAX_SHOWN = 100;
 
@@ -52,7 +52,7 @@ final class ComposeDeployment {
                         .toList(),
                 files);
         Stack stack = planned.built(present::image);
-        deployment.check(manifests(stack), DeployedStack::mustMakeRoom);
+        deployment.check(manifests(stack), DeployedStack::mustBeRecreated);
         if (mode.dryRun()) {
             stack.workloads().stream()
                     .filter(workload -> workload.build() != null)
@@ -65,7 +65,7 @@ final class ComposeDeployment {
                     deployment.imageVolumes().ofBuild(workload.name(), built.volumes(), workload.spec());
                     return built.image();
                 });
-                deployment.check(manifests(stack), DeployedStack::mustMakeRoom);
+                deployment.check(manifests(stack), DeployedStack::mustBeRecreated);
             }
             secrets.values().forEach(GivenSecrets::write);
         }
@@ -112,7 +112,10 @@ final class ComposeDeployment {
                                         listener)));
     }
 
-    /** Names first: the master gives an application a Service of its own where it finds none. */
+    /**
+     * Writes the Services, and then the applications in dependency order. The master would otherwise create its own
+     * Service for an application.
+     */
     private static void roll(Stack stack, ObjectDeployment deployment) {
         manifests(stack).stream()
                 .filter(each -> !each.isApplication())

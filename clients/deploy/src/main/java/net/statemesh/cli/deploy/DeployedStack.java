@@ -24,7 +24,10 @@ import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
 
-/** What a project has before a compose file is deployed: from earlier deploys of it, and from others. */
+/**
+ * The objects from earlier deploys of a compose project. It finds conflicts with a new deploy and removes obsolete
+ * objects.
+ */
 final class DeployedStack {
     private final Applications applications;
 
@@ -61,12 +64,15 @@ final class DeployedStack {
         }
     }
 
-    /** A Service can neither get an address nor lose it. */
-    static boolean mustMakeRoom(JsonNode service, Manifest wanted) {
+    /** Whether a Service must be recreated, because it cannot change between headless and having a cluster IP. */
+    static boolean mustBeRecreated(JsonNode service, Manifest wanted) {
         return isHeadless(service) != isHeadless(wanted.object());
     }
 
-    /** Those that a compose file gave to an application; they cannot be its own, or the master would give them an address. */
+    /**
+     * Deletes the Services that a compose file created for an application. The application cannot own them, or the
+     * master would give them a cluster IP.
+     */
     static void deleteNames(Applications applications, JsonNode application) {
         JsonNode labels = application.at("/metadata/labels");
         if (labels.has(Stack.LABEL)) {
@@ -80,7 +86,7 @@ final class DeployedStack {
         }
     }
 
-    /** What runs now, for a plan that builds nothing. */
+    /** Returns the deployed image, for planning without a build. */
     String image(Workload workload) {
         return own.stream()
                 .filter(present -> present.runs() && present.workload().equals(workload.name()))
@@ -89,7 +95,7 @@ final class DeployedStack {
                 .orElse(Workload.UNBUILT);
     }
 
-    /** Names that are somebody else's, and data that a service would be parted from. */
+    /** Finds names that other objects have taken, and changes that would separate a service from its data. */
     List<Finding> obstacles(Stack stack) {
         List<Finding> obstacles = new ArrayList<>();
         for (Workload workload : stack.workloads()) {
@@ -110,7 +116,10 @@ final class DeployedStack {
         return obstacles;
     }
 
-    /** Removes what the deployed services have no more, and names or removes services that have left the file. */
+    /**
+     * Removes obsolete objects of the deployed services, and reports or removes services that are no longer in the
+     * file.
+     */
     void clear(Stack stack, boolean orphansToo, boolean dryRun, DeployListener listener) {
         List<ObjectNode> wanted = stack.workloads().stream()
                 .flatMap(workload -> stack.objects(workload).stream())
@@ -166,13 +175,16 @@ final class DeployedStack {
                         workload.place(),
                         manifest + " is there already, "
                                 + (other.isEmpty()
-                                        ? "from no compose file"
+                                        ? "not from a compose file"
                                         : "from the compose project '" + other + "', and this is '" + name + "'"),
                         "deploy to another --project, or rename the service"
                                 + (other.isEmpty() ? "" : "; if both are the same, write 'name: " + other + "'")));
     }
 
-    /** A volume is named after its service, so it would begin empty in another one. */
+    /**
+     * Detects a volume that moved to another service. It would start empty there, because its claim is named after the
+     * service.
+     */
     private Optional<Finding> moved(Stack stack, Workload workload, Mounts.Volume volume) {
         List<Present> users = own.stream()
                 .filter(present -> volume.size() != null
@@ -186,8 +198,8 @@ final class DeployedStack {
         return Optional.of(new Finding(
                 true,
                 workload.place(),
-                "the data of its volume '" + volume.name() + "' is with the service '" + user
-                        + "', and it would begin empty",
+                "the data of its volume '" + volume.name() + "' belongs to the service '" + user
+                        + "', and the volume would start empty",
                 "statemesh apps delete " + user + "; to keep the data, declare the volume as {external: true, name: "
                         + volume.claim(user) + "}"));
     }
@@ -200,7 +212,10 @@ final class DeployedStack {
                 .anyMatch(kept -> kept.name().equals(volume.name()));
     }
 
-    /** Earlier versions removed an application's compose labels on a rollback. Its Service still shows whose it is. */
+    /**
+     * Whether an unlabelled application belongs to this stack, as its Service shows. Older versions drop the labels on
+     * a rollback.
+     */
     private boolean lostItsLabels(Workload workload, Manifest wanted, String stackLabel) {
         return wanted.isApplication()
                 && stackLabel.isEmpty()

@@ -38,7 +38,7 @@ import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.manifest.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Plan, validate, write, wait: the steps of a deploy. Nothing is written before everything is validated. */
+/** Deploys Applications: it validates all of them, writes them, prints the plan and waits for the rollouts. */
 final class Deployment {
     private static final int MAX_SHOWN = 20;
 
@@ -100,7 +100,10 @@ final class Deployment {
         return roll(ready);
     }
 
-    /** The whole spec, if nobody changes it meanwhile; what the zone writes about the application's state is in nobody's way. */
+    /**
+     * Replaces the whole spec. It retries a conflict from a status update, but fails if the spec was changed
+     * concurrently.
+     */
     ApplicationResult fromSpec(ApplicationView seen, ApplicationSpec spec) {
         AtomicReference<JsonNode> before = new AtomicReference<>(seen.object());
         return Conflicts.retryWhile(
@@ -145,7 +148,7 @@ final class Deployment {
         List<JsonNode> written = new ArrayList<>();
         for (Ready ready : all) {
             written.add(write(ready, mode.dryRun()));
-            // only now: a write may be refused, or tried again
+            // Print the plan only after the write, which may be rejected or retried.
             Plan plan = plan(ready, written.getLast());
             listener.progress(ready.name() + "  project " + applications.project() + "  "
                     + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
@@ -208,7 +211,7 @@ final class Deployment {
     }
 
     private ApplicationResult outcome(Ready ready, JsonNode written, CostEstimate cost) {
-        ready.manifest().withObject("/metadata").remove("resourceVersion"); // of this attempt only
+        ready.manifest().withObject("/metadata").remove("resourceVersion"); // It applies to this attempt only.
         Authorship.unsign(ready.manifest());
         ApplicationView view = ApplicationView.of(written);
         if (mode.waits() && !mode.dryRun()) {
@@ -269,7 +272,7 @@ final class Deployment {
         return known;
     }
 
-    /** With the resource version of the existing object, so that a concurrent change is a conflict. */
+    /** Builds the manifest with the existing resourceVersion, so that a concurrent change is a conflict. */
     private ObjectNode manifest(String name, ApplicationSpec spec, Optional<JsonNode> before) {
         ObjectNode manifest = new ObjectMapper().createObjectNode();
         manifest.put("apiVersion", ApiGroup.API_VERSION);

@@ -23,7 +23,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.Progress;
 
-/** Applications and objects of other kinds in one deploy: all are checked, then each is written and waited for. */
+/** Deploys Applications together with other objects. All are checked first, and then each is written and awaited. */
 final class ObjectDeployment {
     private final DeployContext context;
     private final DeployListener listener;
@@ -50,7 +50,7 @@ final class ObjectDeployment {
         return imageVolumes;
     }
 
-    /** Changes nothing; throws with what the zone would refuse. */
+    /** Validates the manifests with dry runs, and throws if the zone would reject any. */
     void check(List<Manifest> manifests, BiPredicate<JsonNode, Manifest> replaces) {
         for (ObjectChange write : writes.check(
                 manifests.stream().filter(each -> !each.isApplication()).toList(), replaces)) {
@@ -70,7 +70,7 @@ final class ObjectDeployment {
         deployment(context.silent(), true).fromManifests(checkable);
     }
 
-    /** Its project or a volume, which no dry run makes. */
+    /** Whether the application needs a project or volume from this deploy, which a dry run does not create. */
     private boolean needsWhatIsNew(Manifest application) {
         List<String> claims = VolumeClaims.namedBy(application.object());
         return checked.values().stream()
@@ -81,7 +81,7 @@ final class ObjectDeployment {
                         : made.kind().equals("PersistentVolumeClaim") && claims.contains(made.name()));
     }
 
-    /** In a dry run, only says so. */
+    /** Writes an object and registers its wait. A dry run only prints the change. */
     void write(Manifest manifest, int toleratedRestarts) {
         if (manifest.isApplication() && mode.dryRun() && needsWhatIsNew(manifest)) {
             listener.progress(manifest.name() + "  would be written" + ObjectWrites.UNCHECKED);
@@ -98,7 +98,7 @@ final class ObjectDeployment {
         }
         ObjectChange write = checked.get(key(manifest));
         if (write == null || written.contains(write)) {
-            return; // the same object twice
+            return; // The same object was given twice.
         }
         boolean neededAtOnce = manifest.kind().matches("CustomResourceDefinition|Project");
         if (!mode.dryRun()) {
@@ -115,7 +115,7 @@ final class ObjectDeployment {
         }
     }
 
-    /** From then on, to wait for this application is to wait for its one run. */
+    /** Starts the application's one-off run. Waiting for the application then means waiting for that run. */
     void runOnce(Manifest application) {
         if (mode.dryRun()) {
             listener.progress(application.name() + "  would run once, unless it has completed as it is");
@@ -127,7 +127,9 @@ final class ObjectDeployment {
         waits.put(key(application), () -> run.await(mode.timeout(), listener));
     }
 
-    /** Until it serves or has completed, also with {@code --no-wait}: something else needs it. */
+    /**
+     * Waits until an object is ready or has completed, even with {@code --no-wait}, because another object needs it.
+     */
     void await(Manifest manifest) {
         Runnable wait = waits.remove(key(manifest));
         if (wait != null && !mode.dryRun()) {
@@ -135,7 +137,7 @@ final class ObjectDeployment {
         }
     }
 
-    /** Waits for the rest, if that is wanted. */
+    /** Waits for the remaining objects, if the mode asks for that. */
     void finish() {
         if (mode.waits() && !mode.dryRun()) {
             waits.values().forEach(Runnable::run);

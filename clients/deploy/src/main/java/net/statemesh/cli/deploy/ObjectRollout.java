@@ -25,10 +25,12 @@ import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
 import net.statemesh.cli.manifest.Progress;
 
-/** Follows an object of Kubernetes' own kinds until it is there, hopeless or out of time. */
+/**
+ * Waits until an object other than an Application is ready, fails or times out. It watches the object on the calling
+ * thread, and polls its pods for failures that waiting will not resolve.
+ */
 final class ObjectRollout {
-    /** Pods are looked at this often; the object itself is watched. */
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private static final int LOG_LINES = 20;
     private static final int MAX_PODS_SHOWN = 5;
@@ -39,9 +41,12 @@ final class ObjectRollout {
     private final Manifest manifest;
     private final Set<String> earlierPods;
     private JsonNode object = MissingNode.getInstance();
-    private String said = "";
+    private String lastPrinted = "";
 
-    /** Made before the object is written: what is wrong with the pods of that time may be what this deploy mends. */
+    /**
+     * Must be called before the write. It records the existing pods, whose problems do not fail a deploy that may fix
+     * them.
+     */
     ObjectRollout(ApiClient api, DeployListener listener, ObjectChange write) {
         this.api = api;
         this.listener = listener;
@@ -53,14 +58,14 @@ final class ObjectRollout {
         this.earlierPods = pods().map(pod -> pod.at("/metadata/uid").asText()).collect(Collectors.toSet());
     }
 
-    /** An API server that is away for a while only makes it wait. */
+    /** Waits for the object, retrying until the timeout while the API server is unavailable. */
     void await(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         boolean done = false;
         while (!done) {
             boolean late = System.nanoTime() - deadlineNanos > 0;
             try {
-                done = look(late, timeout);
+                done = poll(late, timeout);
             } catch (StateMeshException e) {
                 if (late || !ObjectStates.isPassing(e)) {
                     throw e;
@@ -69,8 +74,8 @@ final class ObjectRollout {
         }
     }
 
-    private boolean look(boolean last, Duration timeout) {
-        Optional<Progress> over = new ObjectStates(api, write.collection(), manifest.name()).await(LOOK, this::judge);
+    private boolean poll(boolean last, Duration timeout) {
+        Optional<Progress> over = new ObjectStates(api, write.collection(), manifest.name()).await(POLL_INTERVAL, this::judge);
         if (over.isPresent() && over.get().state() == Progress.State.DONE) {
             listener.done(manifest + "  " + over.get().words());
             return true;
@@ -86,12 +91,12 @@ final class ObjectRollout {
             throw failure(RolloutErrors.forReason(ofNewPods.getFirst().reason()), "failed to start", ofNewPods);
         }
         if (last) {
-            throw failure(RolloutErrors.TIMEOUT, "is not there after " + timeout.toSeconds() + " s", troubles);
+            throw failure(RolloutErrors.TIMEOUT, "is not ready after " + timeout.toSeconds() + " s", troubles);
         }
         String line = "    " + manifest + "  " + words() + (troubles.isEmpty() ? "" : "; " + troubles.getFirst());
-        if (!line.equals(said)) {
+        if (!line.equals(lastPrinted)) {
             listener.progress(line);
-            said = line;
+            lastPrinted = line;
         }
         return false;
     }
@@ -114,7 +119,7 @@ final class ObjectRollout {
         return WorkloadName.pods(api, write.namespace(), object).stream();
     }
 
-    /** The hopeless ones first. */
+    /** Returns the pods' problems, terminal ones first. */
     private static List<PodTrouble> troubles(Stream<JsonNode> pods) {
         return pods.flatMap(pod -> PodTrouble.of(pod).stream())
                 .sorted(Comparator.comparing(trouble -> trouble.reason().isEmpty()))

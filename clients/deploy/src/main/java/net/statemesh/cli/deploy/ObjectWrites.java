@@ -28,9 +28,9 @@ import net.statemesh.cli.text.Nearest;
 
 /** Writes objects of any kind by server-side apply, after the zone has checked them all. */
 final class ObjectWrites {
-    static final String UNCHECKED = "  (not checked in full: it needs what is not written yet)";
+    static final String UNCHECKED = "  (not checked in full: it depends on objects that do not exist yet)";
 
-    private static final Set<ErrorCode> NOT_ITS_FAULT =
+    private static final Set<ErrorCode> CONNECTION_ERRORS =
             Set.of(ClientErrors.UNREACHABLE, ClientErrors.TLS, ClientErrors.NOT_AUTHENTICATED);
     private static final int MIN_MASKED_CHARS = 3;
 
@@ -45,9 +45,9 @@ final class ObjectWrites {
     }
 
     /**
-     * By dry runs; throws with all that the zone refuses.
+     * Validates the manifests with dry runs, and throws one error for all rejections.
      *
-     * @param replaces says of the present and the wanted object whether the one has to make room for the other
+     * @param replaces whether the existing object must be deleted before the wanted one is applied
      */
     List<ObjectChange> check(List<Manifest> manifests, BiPredicate<JsonNode, Manifest> replaces) {
         Map<String, ObjectChange> writes = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class ObjectWrites {
                             + earlier.manifest().origin() + ", in another form");
                 }
             } catch (StateMeshException e) {
-                if (NOT_ITS_FAULT.contains(e.code())) {
+                if (CONNECTION_ERRORS.contains(e.code())) {
                     throw e;
                 }
                 StateMeshException masked = masked(e, manifest);
@@ -132,7 +132,7 @@ final class ObjectWrites {
         }
     }
 
-    /** Server-side apply of Kubernetes 1.20 fails on a port that leaves its protocol to the default. */
+    /** Sets TCP explicitly, because server-side apply in Kubernetes 1.20 fails on a port without a protocol. */
     private static void nameProtocols(Manifest manifest) {
         if (!manifest.apiVersion().matches("((apps|batch)/)?v1.*")) {
             return;
@@ -148,7 +148,7 @@ final class ObjectWrites {
                 .forEach(port -> ((ObjectNode) port).put("protocol", "TCP"));
     }
 
-    /** Its own namespace is not there yet, but what is malformed is so everywhere. */
+    /** Validates an object in the project's namespace, because its own namespace does not exist yet. */
     private void tryInProject(Manifest manifest, Discovery.Resource resource) {
         String path = resource.collection(project) + "/" + ApiPaths.encode(manifest.name());
         ObjectNode moved = manifest.object().deepCopy();
@@ -164,7 +164,7 @@ final class ObjectWrites {
         }
     }
 
-    /** Whether a dry run failed for want of this object, which a dry run has not made. */
+    /** Whether a dry run failed because {@code other} does not exist yet. */
     private static boolean misses(StateMeshException refusal, Manifest other) {
         return refusal.sentence().equals("There is no project '" + other.name() + "'.")
                 ? other.kind().matches("Namespace|Project")
@@ -191,7 +191,7 @@ final class ObjectWrites {
     private StateMeshException unknown(Manifest manifest) {
         List<String> hints = discovery
                 .preferredVersion(manifest.kind())
-                .map(version -> List.of("it has it in " + version))
+                .map(version -> List.of("this kind is served in " + version))
                 .orElseGet(() -> Nearest.didYouMean(manifest.kind(), discovery.kinds(manifest.apiVersion())));
         return new StateMeshException(
                 CliErrors.MANIFEST,
@@ -207,7 +207,7 @@ final class ObjectWrites {
         return copy;
     }
 
-    /** With its origin, and without the values of a Secret, which servers quote when they are of the wrong type. */
+    /** Adds the origin to an error and masks Secret values, which servers quote when they have the wrong type. */
     private static StateMeshException masked(StateMeshException refusal, Manifest manifest) {
         List<String> values = Stream.of("data", "stringData")
                 .filter(field -> manifest.kind().equals("Secret"))

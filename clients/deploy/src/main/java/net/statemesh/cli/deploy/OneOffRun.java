@@ -20,11 +20,11 @@ import net.statemesh.cli.application.RunView;
 import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiPaths;
 
-/** The run of a compose service that is to complete. Its application has no replicas, and says what runs. */
+/** The run of a compose service that runs to completion. Its application has no replicas and only defines the run. */
 record OneOffRun(Runs runs, RunView run, boolean isNew) {
     private static final String LABEL = ApiGroup.GROUP + "/compose-run-of";
 
-    /** Starts one, unless the application as it is now has one that goes on or has succeeded. */
+    /** Starts a run, unless the application's current generation has one that has not failed. */
     static OneOffRun of(Applications applications, ApplicationView application) {
         JsonNode object = application.object();
         String version = object.at("/metadata/uid").asText() + "."

@@ -26,7 +26,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.build.BuiltImage;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the spec that settings ask for, on top of what is there. Pure. */
+/** Applies deploy settings to an existing or new application spec. */
 public final class SpecChange {
     static final String PORT = "PORT";
 
@@ -37,7 +37,9 @@ public final class SpecChange {
 
     private SpecChange() {}
 
-    /** {@code before} is absent for a new application, which gets one container of its own name. */
+    /**
+     * Returns the changed spec. {@code before} is empty for a new application, which gets one container named after it.
+     */
     public static ApplicationSpec apply(
             String name,
             Optional<ApplicationSpec> before,
@@ -79,7 +81,7 @@ public final class SpecChange {
         ApplicationSpecBuilder spec = before.map(ApplicationSpec::toBuilder).orElseGet(ApplicationSpec::of);
         spec.containers(containers).stopped(false);
         if (settings.replicas() != null) {
-            // a count that is given ends autoscaling, as with `apps scale N`; the plan shows it
+            // An explicit count turns autoscaling off, as `apps scale N` does. The plan shows this.
             spec.replicas(settings.replicas()).autoscaling(null);
         }
         if (settings.port() != null) {
@@ -143,7 +145,7 @@ public final class SpecChange {
                 .build();
     }
 
-    /** Where sources are to listen: what the settings say, else where the application does; nothing where neither says. */
+    /** Returns the port for a source build: from the settings, or else from the application's first entrypoint. */
     static Optional<Integer> port(Optional<ApplicationSpec> before, AppSettings settings) {
         return Optional.ofNullable(settings.port())
                 .or(() -> settings.variable(PORT)
@@ -187,7 +189,7 @@ public final class SpecChange {
                 .withResources(resources(before.resources(), settings));
     }
 
-    /** Hosts and paths stay; the one port that they lead to changes. */
+    /** Points the entrypoints to a new port, keeping their hosts and paths. Throws if they use several other ports. */
     private static List<Entrypoint> entrypoints(String name, List<Entrypoint> before, int port) {
         if (before.stream().anyMatch(entrypoint -> entrypoint.port() == port)) {
             return before;
@@ -210,14 +212,14 @@ public final class SpecChange {
                 : before.stream().map(entrypoint -> entrypoint.withPort(port)).toList();
     }
 
-    /** Declares the port; ready means that somebody listens there, so that no request is routed earlier. */
+    /** Declares the port with a TCP readiness probe, so that no request is routed before the process listens. */
     private static ContainerSpec listening(ContainerSpec container, int port) {
         if (container.ports().stream()
                 .anyMatch(declared -> declared.port() == port && declared.protocol() == PortSpec.Protocol.TCP)) {
             return container;
         }
         List<PortSpec> ports = new ArrayList<>(container.ports());
-        ports.removeIf(declared -> declared.equals(PortSpec.tcp(declared.port()))); // what an earlier --port declared
+        ports.removeIf(declared -> declared.equals(PortSpec.tcp(declared.port()))); // An earlier --port declared these.
         ports.add(PortSpec.tcp(port));
         ProbeSpec before = container.readinessProbe();
         boolean ownProbe = before != null && before.tcp() == null;
@@ -229,7 +231,10 @@ public final class SpecChange {
                         container.startupProbe());
     }
 
-    /** Nothing shows whether somebody listens there; a probe of TCP that an earlier {@code --port} made would never pass. */
+    /**
+     * Declares a UDP port, which cannot be probed. It removes the TCP probe of an earlier {@code --port}, which would
+     * never pass.
+     */
     private static ContainerSpec listeningForUdp(ContainerSpec container, int port) {
         PortSpec wanted = new PortSpec(null, port, PortSpec.Protocol.UDP);
         if (container.ports().stream()
@@ -256,7 +261,10 @@ public final class SpecChange {
         return List.copyOf(merged.values());
     }
 
-    /** Doubles the dollars that the node would expand: those before another one or before a name in brackets. */
+    /**
+     * Escapes the dollar signs that a node would expand, in {@code $$} and {@code $(NAME)}, except for the generated
+     * host.
+     */
     public static String asTyped(String value) {
         return EXPANDED_DOLLAR.matcher(value).replaceAll("\\$\\$");
     }

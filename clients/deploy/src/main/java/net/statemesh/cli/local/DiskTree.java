@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import net.statemesh.cli.compose.FileTree;
 import net.statemesh.cli.source.folder.FileModes;
 
-/** The files of this machine, for a compose file to name. */
+/** The {@link FileTree} of the local file system. */
 public final class DiskTree implements FileTree {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final int MAX_ENTRIES = 10_000;

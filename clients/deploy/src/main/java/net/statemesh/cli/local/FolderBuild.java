@@ -117,10 +117,10 @@ public final class FolderBuild {
                 || (!settings.arguments().isEmpty() && plan.kind() == SourceKind.PAGES)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    (forDockerfile ? "--dockerfile and --target do" : "--build-arg does") + " not go with '"
+                    (forDockerfile ? "--dockerfile and --target" : "--build-arg") + " cannot be used with '"
                             + plan.file() + "', by which '" + source + "' is deployed.",
                     List.of(),
-                    List.of("leave that out", "--as KIND takes the folder for something else"));
+                    List.of("leave that out", "--as KIND builds the folder as another project type"));
         }
     }
 }

@@ -11,7 +11,7 @@ import net.statemesh.images.SiteOptions;
 public interface ImageEngine {
     DockerfileBuild.Built build(Path folder, BuildOptions options);
 
-    /** Builds a Dockerfile that StateMesh has written. Its steps can write to {@link RecipeBuild#CACHE}. */
+    /** Builds a Dockerfile that StateMesh has written. Its steps can write to {@code RecipeBuild.CACHE}. */
     DockerfileBuild.Built buildRecipe(Path folder, String dockerfile, Map<String, String> arguments);
 
     /** As {@link #buildRecipe}, but copies the image's files into the empty folder {@code target} and pushes nothing. */

@@ -23,16 +23,16 @@ import net.statemesh.cli.deploy.DeployFiles;
 import net.statemesh.cli.manifest.Manifests;
 
 /**
- * What {@code -f} names, read once: a pipe cannot be read again.
+ * The files given with {@code -f}. They are read once, because a pipe cannot be read again.
  *
- * @param texts by the names of their files, in the order given
- * @param folder that a compose file's paths start from
+ * @param texts the contents by file name, in the given order
+ * @param folder the base of a compose file's relative paths
  * @param envFiles absolute paths of the files that replace {@code .env}
  */
 public record LocalFiles(
         Map<String, String> texts, Path folder, List<String> notes, List<Path> envFiles, Environment environment)
         implements DeployFiles {
-    /** What charts come to with their definitions. */
+    /** Large enough for rendered Helm charts with their CRDs. */
     private static final int MAX_BYTES = 16 << 20;
 
     private static final int MAX_FILES = 1000;
@@ -50,7 +50,7 @@ public record LocalFiles(
         List<String> notes = given.size() == 1
                         && ComposeProject.FILE_NAMES.contains(
                                 String.valueOf(given.getFirst().getFileName()))
-                ? firstThere(folder, ComposeProject.OVERRIDE_NAMES).stream()
+                ? firstExisting(folder, ComposeProject.OVERRIDE_NAMES).stream()
                         .map(override -> override.getFileName()
                                 + " is not read, as with Compose's own -f → name it in a second -f, or name the folder")
                         .toList()
@@ -77,17 +77,17 @@ public record LocalFiles(
         return texts.keySet().toString();
     }
 
-    /** What Compose would read in it; else its manifests, as kubectl would. */
+    /** Returns the folder's compose files, or else its manifests, as kubectl would read them. */
     private static List<Path> inFolder(Path folder) {
-        Optional<Path> compose = firstThere(folder, ComposeProject.FILE_NAMES);
+        Optional<Path> compose = firstExisting(folder, ComposeProject.FILE_NAMES);
         if (compose.isPresent()) {
-            return Stream.concat(compose.stream(), firstThere(folder, ComposeProject.OVERRIDE_NAMES).stream())
+            return Stream.concat(compose.stream(), firstExisting(folder, ComposeProject.OVERRIDE_NAMES).stream())
                     .toList();
         }
         if (Files.exists(folder.resolve("Chart.yaml"))) {
             throw unusable(folder, "is a Helm chart", "helm template NAME " + folder + " | statemesh deploy -f -");
         }
-        if (firstThere(folder, List.of("kustomization.yaml", "kustomization.yml", "Kustomization"))
+        if (firstExisting(folder, List.of("kustomization.yaml", "kustomization.yml", "Kustomization"))
                 .isPresent()) {
             throw unusable(folder, "is for Kustomize", "kubectl kustomize " + folder + " | statemesh deploy -f -");
         }
@@ -102,12 +102,12 @@ public record LocalFiles(
                     folder,
                     "has " + manifests.size() + " manifests: give a compose.yaml, or 1 to " + MAX_FILES
                             + " files *.yaml, *.yml and *.json",
-                    "name each folder below it in a -f of its own");
+                    "pass each subfolder with its own -f");
         }
         return manifests;
     }
 
-    private static Optional<Path> firstThere(Path folder, List<String> names) {
+    private static Optional<Path> firstExisting(Path folder, List<String> names) {
         return names.stream().map(folder::resolve).filter(Files::exists).findFirst();
     }
 

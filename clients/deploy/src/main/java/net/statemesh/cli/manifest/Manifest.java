@@ -8,12 +8,15 @@ import java.util.Locale;
 import net.statemesh.api.ApiGroup;
 
 /**
- * One object to be written.
+ * One object to apply.
  *
- * @param origin file and line, for messages
+ * @param origin its file and line, for messages
  */
 public record Manifest(ObjectNode object, String origin) {
-    /** What others rely on comes first; webhooks come last, since they would judge the rest before their own pods run. */
+    /**
+     * Dependencies come first. Webhooks come last, because they would be called for the other objects before their own
+     * pods run.
+     */
     private static final List<String> ORDER = List.of(
             "Project",
             "Namespace",
@@ -40,7 +43,7 @@ public record Manifest(ObjectNode object, String origin) {
             "MutatingWebhookConfiguration",
             "ValidatingWebhookConfiguration");
 
-    /** Keeps the order of the files within a kind, and among workloads. */
+    /** Orders by kind. A stable sort keeps the file order within a kind, and among unlisted kinds such as workloads. */
     public static final Comparator<Manifest> WRITING_ORDER =
             Comparator.comparingInt(manifest -> ORDER.indexOf(ORDER.contains(manifest.kind()) ? manifest.kind() : ""));
 
@@ -65,7 +68,7 @@ public record Manifest(ObjectNode object, String origin) {
         return kind().equals("Application") && apiVersion().startsWith(ApiGroup.GROUP + "/");
     }
 
-    /** As kubectl names it: {@code deployment/web}. */
+    /** Returns the name in kubectl's form, such as {@code deployment/web}. */
     @Override
     public String toString() {
         return kind().toLowerCase(Locale.ROOT) + "/" + name();

@@ -12,10 +12,10 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.yaml.YamlTree;
 
 /**
- * Objects of any kinds out of files as kubectl takes them: several documents, Lists, JSON.
+ * Objects of any kind, read from the formats that kubectl accepts: multiple YAML documents, Lists and JSON.
  *
- * @param manifests in the order of writing
- * @param notes about what is left out
+ * @param manifests in write order
+ * @param notes explain which objects were skipped
  */
 public record ManifestSet(List<Manifest> manifests, List<String> notes) {
     private static final int MAX_OBJECTS = 2000;
@@ -29,7 +29,7 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
             "managedFields",
             "selfLink");
 
-    /** Whether all that the text has is meant to be Applications, so that {@link Manifests} is the one to judge it. */
+    /** Whether all documents are meant to be Applications, so that {@link Manifests} should validate the text. */
     public static boolean hasOnlyApplications(String text, String source) {
         return YamlTree.parseAnySize(text, source).stream()
                 .map(YamlTree::value)
@@ -39,24 +39,24 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
                                 || document.path("kind").asText().matches("Project|ApplicationList")));
     }
 
-    /** Of texts by the names of their files; throws with all mistakes. */
+    /** Parses texts, keyed by file name. Throws one error for all mistakes. */
     public static ManifestSet read(Map<String, String> texts) {
         ManifestSet found = new ManifestSet(new ArrayList<>(), new ArrayList<>());
         List<String> problems = new ArrayList<>();
         texts.forEach((source, text) ->
                 YamlTree.parseAnySize(text, source).forEach(document -> found.add(document, source, problems)));
         if (found.manifests().size() > MAX_OBJECTS) {
-            problems.add("there are " + found.manifests().size() + " objects: the accepted number is " + MAX_OBJECTS);
+            problems.add("there are " + found.manifests().size() + " objects: the limit is " + MAX_OBJECTS);
         }
         if (found.manifests().isEmpty() && problems.isEmpty()) {
-            problems.add("there is not an object to deploy in " + String.join(", ", texts.keySet()));
+            problems.add("there are no objects to deploy in " + String.join(", ", texts.keySet()));
         }
         refuse(problems);
         return new ManifestSet(
                 found.manifests().stream().sorted(Manifest.WRITING_ORDER).toList(), found.notes());
     }
 
-    /** Throws if there are any. */
+    /** Throws if there are problems. */
     public static void refuse(List<String> problems) {
         if (!problems.isEmpty()) {
             throw new StateMeshException(
@@ -88,7 +88,7 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
         Manifest manifest = new Manifest(object, origin);
         String hook = object.at("/metadata/annotations").path("helm.sh/hook").asText("install");
         if (!hook.contains("install") && !hook.contains("upgrade")) {
-            notes.add(origin + ": " + manifest + " is left out: Helm makes it only for " + hook);
+            notes.add(origin + ": " + manifest + " is left out: Helm creates it only for " + hook);
         } else if (manifest.isApplication()) {
             Manifests.problemsOf(document, Schema.ofApplications())
                     .forEach(problem -> problems.add(source + " " + problem));
@@ -98,7 +98,8 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
         } else {
             object.remove("status");
             object.withObject("/metadata").remove(SET_BY_SERVERS);
-            // templates write keys without values; what is in objects of other kinds than Kubernetes' own may mean null
+            // Templates write keys without values. Drop those only in built-in kinds, because null may be significant
+            // in a custom resource.
             if (!manifest.apiVersion().matches(".*\\..*/.*(?<!\\.k8s\\.io/v[a-z0-9]{1,9})")) {
                 Manifests.dropNulls(object);
             }

@@ -21,7 +21,7 @@ import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.yaml.Encodings;
 import net.statemesh.cli.yaml.YamlTree;
 
-/** Reads Applications out of a file: every field known, every value of the right kind, or nothing at all. */
+/** Reads Applications from a file. One unknown field or invalid value rejects the whole file. */
 public final class Manifests {
     private static final Set<String> TOP = new TreeSet<>(Set.of("apiVersion", "kind", "metadata", "spec", "status"));
     private static final Set<String> METADATA = new TreeSet<>(Set.of(
@@ -44,17 +44,20 @@ public final class Manifests {
 
     private Manifests() {}
 
-    /** Applications of a file, or of {@code in} where the file is {@code -}. Status and what the server set are left out. */
+    /**
+     * Reads Applications from a file, or from {@code in} if the file is {@code -}. It drops the status and server-set
+     * metadata.
+     */
     public static List<ObjectNode> applications(Path file, InputStream in) {
         return applications(text(file, in, MAX_BYTES), source(file));
     }
 
-    /** What messages call a file. */
+    /** Returns a file's name for messages. */
     public static String source(Path file) {
         return file.toString().equals("-") ? "standard input" : file.toString();
     }
 
-    /** The same of a text that was read already. */
+    /** Parses Applications from a text. */
     public static List<ObjectNode> applications(String text, String source) {
         List<ObjectNode> applications = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -108,7 +111,7 @@ public final class Manifests {
                 .toList();
     }
 
-    /** Then its fields may be right, and nothing is said about them. */
+    /** Whether the document has another kind or group. Its other fields may be valid, so they are not checked. */
     private static boolean isOfAnotherKind(JsonNode value) {
         boolean otherKind =
                 value.hasNonNull("kind") && !value.get("kind").asText().equals(KIND);
@@ -151,7 +154,7 @@ public final class Manifests {
         return copy;
     }
 
-    /** A field without a value is as absent, and the API server may not take it for that. */
+    /** Removes null fields, which mean absent here but which the API server may treat differently. */
     static void dropNulls(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties().removeIf(field -> field.getValue().isNull());
@@ -159,7 +162,7 @@ public final class Manifests {
         node.forEach(Manifests::dropNulls);
     }
 
-    /** Of a file, or of {@code in} where the file is {@code -}. */
+    /** Reads a file, or {@code in} if the file is {@code -}. */
     public static String text(Path file, InputStream in, int maxBytes) {
         String source = source(file);
         try {
@@ -169,7 +172,7 @@ public final class Manifests {
                         CliErrors.MANIFEST,
                         "'" + source + "' is larger than " + maxBytes + " bytes.",
                         List.of(),
-                        List.of("one manifest for each few applications"));
+                        List.of("split it into several files"));
             }
             return Encodings.text(bytes);
         } catch (CharConversionException e) {

@@ -8,20 +8,20 @@ import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 
 /**
- * Why a pod is not ready. Pure.
+ * The cause of a pod not being ready, derived from its status.
  *
- * @param container whose log may say more; empty where none has run
- * @param reason of {@link Reason}, if waiting does not cure it; else empty
+ * @param container the container whose log may say more, or empty if none has run
+ * @param reason a {@link Reason} if waiting will not help, otherwise empty
  */
 public record PodTrouble(String pod, String container, String reason, String words) {
-    /** Programs often end a few times while what they need is starting. */
+    /** Containers often exit a few times while their dependencies are starting. */
     public static final int TOLERATED_RESTARTS = 3;
 
     private static final Set<String> NO_IMAGE =
             Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
     private static final Set<String> USUAL = Set.of("", "ContainerCreating", "PodInitializing");
 
-    /** Empty for a pod that is ready, or is on its way. */
+    /** Returns empty if the pod is ready or is starting normally. */
     public static Optional<PodTrouble> of(JsonNode pod) {
         String name = pod.at("/metadata/name").asText();
         return Stream.of("/status/initContainerStatuses", "/status/containerStatuses")
@@ -50,7 +50,7 @@ public record PodTrouble(String pod, String container, String reason, String wor
                     pod,
                     "",
                     reason,
-                    "container " + container + " waits: " + Progress.said(status.at("/state/waiting"))));
+                    "container " + container + " is waiting: " + Progress.said(status.at("/state/waiting"))));
         }
         if (ended.isObject()) {
             String reason =
@@ -61,7 +61,7 @@ public record PodTrouble(String pod, String container, String reason, String wor
                     pod,
                     container,
                     lasting ? reason : "",
-                    "container " + container + " ended with exit code "
+                    "container " + container + " exited with code "
                             + ended.path("exitCode").asInt() + " ("
                             + ended.path("reason").asText() + ")"));
         }

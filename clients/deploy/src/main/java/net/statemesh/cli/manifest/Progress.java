@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** How far an object has come, by the rules of {@code kubectl rollout status}. Pure. */
+/** The rollout progress of an object, by the rules of {@code kubectl rollout status}. */
 public record Progress(State state, String words) {
     private static final Set<String> AWAITED = Set.of(
             "apps/v1 Deployment",
@@ -16,7 +16,6 @@ public record Progress(State state, String words) {
             "batch/v1 Job",
             "v1 Pod");
 
-    /** Whether there is anything to wait for. */
     public enum State {
         UNDERWAY,
         DONE,
@@ -27,7 +26,7 @@ public record Progress(State state, String words) {
         return AWAITED.contains(manifest.apiVersion() + " " + manifest.kind());
     }
 
-    /** Done for kinds that are all there once they are written. */
+    /** Returns an object's progress. Kinds that have nothing to wait for are always done. */
     public static Progress of(String kind, JsonNode object) {
         JsonNode status = object.path("status");
         boolean seen = status.path("observedGeneration").asLong()
@@ -117,7 +116,7 @@ public record Progress(State state, String words) {
         return object.at("/status/conditions").valueStream();
     }
 
-    /** Of a condition, or of the state of a container. */
+    /** Formats the reason and message of a condition or container state. */
     static String said(JsonNode state) {
         String message = state.path("message").asText("").strip();
         return state.path("reason").asText("") + (message.isEmpty() ? "" : ": " + message);

@@ -17,10 +17,7 @@ import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.yaml.YamlTree;
 
-/**
- * The OpenAPI v3 schema of a kind's spec, out of the same definition that the API server gets (structural schemas of Kubernetes). Pure
- * but for reading that resource.
- */
+/** Validates a spec against the structural OpenAPI v3 schema of the same CRD that the API server gets. */
 public final class Schema {
     private static final Pattern NUMBER = Pattern.compile("\\s*[-+]?\\d+\\s*");
     private static final Pattern BOOLEAN = Pattern.compile("(?i)\\s*(true|false|yes|no|on|off)\\s*");
@@ -32,12 +29,10 @@ public final class Schema {
         this.spec = spec;
     }
 
-    /** Schema of {@code spec} of an Application. */
     public static Schema ofApplications() {
         return of("applications.yaml");
     }
 
-    /** Schema of {@code spec} of a Project. */
     public static Schema ofProjects() {
         return of("projects.yaml");
     }
@@ -57,7 +52,7 @@ public final class Schema {
         }
     }
 
-    /** Everything wrong with a {@code spec}, in the order of the document; paths start with {@code spec}. */
+    /** Returns all violations in document order. Their paths start with {@code spec}. */
     public List<Violation> check(JsonNode value) {
         List<Violation> found = new ArrayList<>();
         check("spec", value, spec, found);
@@ -66,7 +61,7 @@ public final class Schema {
 
     private static void check(String path, JsonNode value, JsonNode schema, List<Violation> found) {
         if (value.isNull()) {
-            return; // as absent
+            return; // Null counts as absent.
         }
         if (schema.path("x-kubernetes-int-or-string").asBoolean()) {
             require(value.isTextual() || value.isNumber(), path, value, "a quantity such as 500m or 128Mi", found);
@@ -181,7 +176,7 @@ public final class Schema {
         }
     }
 
-    /** A word on the quotes where they alone make a text of a value. */
+    /** Returns a hint if the value is a string only because it is quoted. */
     private static String unquoted(JsonNode value, Pattern expected) {
         return value.isTextual() && expected.matcher(value.asText()).matches() ? "; leave out the quotes" : "";
     }

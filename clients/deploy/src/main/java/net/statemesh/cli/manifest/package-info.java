@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Manifests in YAML or JSON, read strictly: what the zone would not understand is refused here, with its line. */
+/**
+ * Reads YAML and JSON manifests strictly. Input that the zone would not understand is rejected here, with its line
+ * number.
+ */
 @NullMarked
 package net.statemesh.cli.manifest;
 

@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What will be done with a folder.
+ * Describes how a source folder will be built.
  *
- * @param file by which it was recognised
- * @param notes what its author should know
- * @param steps for a language; null where the folder has its own Dockerfile, or is web pages as it is
- * @param releaseCommand the {@code release} line of the Procfile; empty where there is none
+ * @param file the file by which its kind was recognised
+ * @param notes hints for the user
+ * @param steps the language build, or null if the folder has a Dockerfile or is a ready static site
+ * @param releaseCommand the Procfile's {@code release} line, or empty
  */
 public record BuildPlan(
         SourceKind kind,
@@ -18,20 +18,19 @@ public record BuildPlan(
         List<String> notes,
         @Nullable Steps steps,
         String releaseCommand) {
-    /** A plan without a release command. */
     public BuildPlan(SourceKind kind, String file, List<String> notes, @Nullable Steps steps) {
         this(kind, file, notes, steps, "");
     }
 
     /**
-     * The build of a language.
+     * The steps of a language build.
      *
-     * @param tools language, version and the file that asks for it, tools: for people
-     * @param install empty where there is nothing to fetch
-     * @param build empty where there is nothing to build
-     * @param start empty where the build writes web pages
-     * @param singlePage whether those pages have a router in the browser
-     * @param port 0 where it listens on none
+     * @param tools a display text with the language, its version, the file that requests it, and the tools
+     * @param install empty if there are no dependencies to fetch
+     * @param build empty if there is nothing to build
+     * @param start empty if the build produces a static site
+     * @param singlePage whether that site uses client-side routing
+     * @param port 0 if the application does not listen on one
      */
     public record Steps(
             String tools,

@@ -55,10 +55,10 @@ final class Bun {
 
     /** Empty where the build writes a static site. */
     private static String start(SourceFiles files, PackageJson project) {
-        if (NodePages.areAllThatIsBuilt(files, project)) {
+        if (NodePages.isStaticSite(files, project)) {
             return "";
         }
-        if (project.hasScript("start") && !NodePages.isForDevelopers(project.script("start"))) {
+        if (project.hasScript("start") && !NodePages.isDevServer(project.script("start"))) {
             return "bun run start";
         }
         return Node.builtServer(project)
@@ -85,9 +85,9 @@ final class Bun {
     }
 
     private static Version version(SourceFiles files, PackageJson project) {
-        return Version.Wish.in(files, ".bun-version")
-                .or(() -> Version.Wish.ofTool(files, "bun"))
-                .or(() -> Version.Wish.at(MANIFEST, project.root().path("packageManager"))
+        return Version.Constraint.in(files, ".bun-version")
+                .or(() -> Version.Constraint.ofTool(files, "bun"))
+                .or(() -> Version.Constraint.at(MANIFEST, project.root().path("packageManager"))
                         .filter(wish -> wish.text().startsWith("bun@")))
                 .filter(wish -> !wish.text().endsWith("latest"))
                 .map(wish -> {

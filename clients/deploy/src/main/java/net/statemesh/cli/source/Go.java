@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Go, by go.mod. */
+/** Builds Go projects, recognised by go.mod. */
 final class Go implements Language {
     private static final String MANIFEST = "go.mod";
     private static final String NEWEST = "1";
@@ -38,7 +38,7 @@ final class Go implements Language {
         recipe.environment.put("PATH", Recipe.FOLDER + "/bin:$PATH");
         recipe.caches.put("GOPATH", Recipe.CACHE + "/go");
         recipe.caches.put("GOCACHE", Recipe.CACHE + "/go-build");
-        // the small image has no authorities, without which no client of HTTPS works
+        // The slim image has no CA certificates, which HTTPS clients need.
         recipe.finish = "cp " + CERTIFICATES + " .authorities.crt";
         recipe.instructions.add("ENV SSL_CERT_FILE=" + Recipe.FOLDER + "/.authorities.crt");
         if (start != null) {
@@ -56,11 +56,14 @@ final class Go implements Language {
         return recipe;
     }
 
-    /** The file with the function main: that at the top, the only one, or the only one whose folder is called like a server. */
+    /**
+     * Finds the file with {@code func main}: in the root folder, in the only folder that has one, or in the only such
+     * folder that is named like a server.
+     */
     private static String program(SourceFiles files) {
         List<String> programs = files.matching("([^/]+/){0,3}[^/]+\\.go").stream()
-                .filter(file -> files.says(file, "^func main\\(")
-                        && !files.says(file, "^//(go:build| \\+build) +(ignore|tools)"))
+                .filter(file -> files.containsMatch(file, "^func main\\(")
+                        && !files.containsMatch(file, "^//(go:build| \\+build) +(ignore|tools)"))
                 .toList();
         return Stream.of("", ".*", "(.*/)?(server|web|api|app)/")
                 .map(regex -> programs.stream()

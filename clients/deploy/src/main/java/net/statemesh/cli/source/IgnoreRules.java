@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
-/** The patterns of ignore files, of which the last that matches decides. */
+/** The patterns of ignore files. The last matching pattern decides. */
 public final class IgnoreRules {
     public static final IgnoreRules NONE = new IgnoreRules(List.of());
 
@@ -24,9 +24,9 @@ public final class IgnoreRules {
     }
 
     /**
-     * These, then those of a file as gitignore(5) has it.
+     * Returns these rules followed by those of a gitignore(5) file.
      *
-     * @param folder where the file is: empty, or a path that ends with a slash
+     * @param folder the file's folder: empty, or a path with a trailing slash
      */
     public IgnoreRules andGit(String folder, byte[] file) {
         List<Rule> all = new ArrayList<>(rules);
@@ -41,12 +41,15 @@ public final class IgnoreRules {
         return new IgnoreRules(List.copyOf(all));
     }
 
-    /** Those of a .dockerignore: each begins at the top, and takes in all that is below what it names. */
+    /**
+     * Parses a .dockerignore file. Its patterns are anchored at the root, and also match everything below a matched
+     * path.
+     */
     public static IgnoreRules docker(byte[] file) {
         List<Rule> all = new ArrayList<>();
         for (String line : lines(file)) {
             String glob = line.strip().replaceFirst("^!? *(\\.?/)*", "").replaceFirst("/+$", "");
-            // Docker lets `**.log` reach into folders as well
+            // In Docker, `**.log` also matches in subfolders.
             compiled(regex(glob.replaceAll("(?<=^|/)\\*\\*(?=[^/*])", "**/*")) + "(/.*)?")
                     .ifPresent(
                             path -> all.add(new Rule(path, false, line.strip().startsWith("!"))));
@@ -63,7 +66,7 @@ public final class IgnoreRules {
         return false;
     }
 
-    /** Whether any pattern takes something back. */
+    /** Whether any pattern is negated. */
     public boolean hasExceptions() {
         return rules.stream().anyMatch(Rule::keeps);
     }
@@ -99,7 +102,7 @@ public final class IgnoreRules {
         return token.equals("?") ? "[^/]" : Pattern.quote(token.replaceFirst("^\\\\(?=.)", ""));
     }
 
-    /** A pattern such as {@code [z-a]} matches nothing. */
+    /** Returns empty for an invalid pattern such as {@code [z-a]}, which then matches nothing. */
     private static Optional<Pattern> compiled(String regex) {
         try {
             return Optional.of(Pattern.compile(regex, Pattern.DOTALL));

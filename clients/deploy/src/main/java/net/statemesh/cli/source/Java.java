@@ -8,18 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Java, by Maven or Gradle. */
+/** Builds Java projects with Maven or Gradle. */
 final class Java implements Language {
     private static final String USUAL_RELEASE = "21";
-    /** Those with long-term support, which have images; each builds for the releases before it. */
+    /** The LTS releases, which have images. Each can also build for earlier releases. */
     private static final List<Integer> RELEASES = List.of(8, 11, 17, 21, 25);
 
     private static final String GRADLE_WRAPPER = "gradle/wrapper/gradle-wrapper.jar";
     private static final String GRADLE_RELEASE =
             "^[^/\\n]*?(?:JavaLanguageVersion\\.of\\(|jvmToolchain\\(|(?:source|target)Compatibility *=? *(?:JavaVersion\\.VERSION_)?)['\"]?(\\d[\\d._]*)";
     /**
-     * As Spring Boot's manual advises from 3.3 on: jars inside a jar cost every start a third more. One with another launcher, which reads paths of
-     * its own, stays as it is; so does one that Spring will not unpack, such as a jar that is a script too.
+     * Unpacks a Spring Boot jar, as its manual advises since 3.3, because nested jars make startup a third slower. It
+     * skips jars with another launcher, which reads its own paths, and jars that Spring cannot unpack, such as those
+     * with a launch script.
      */
     private static final String UNPACK_SPRING = "if "
             + Recipe.chain(
@@ -48,15 +49,15 @@ final class Java implements Language {
     public Recipe recipe(SourceFiles files, String marker, @Nullable String start) {
         boolean maven = marker.equals("pom.xml");
         List<String> scripts = files.matching("([^/]+/)?build\\.gradle(\\.kts)?");
-        Optional<Version.Wish> built = maven
+        Optional<Version.Constraint> built = maven
                 ? Pom.read(files).release()
                 : scripts.stream()
-                        .flatMap(script -> Version.Wish.at(files, script, GRADLE_RELEASE).stream())
+                        .flatMap(script -> Version.Constraint.at(files, script, GRADLE_RELEASE).stream())
                         .findFirst();
-        Version version = Version.Wish.at(
+        Version version = Version.Constraint.at(
                         files, "system.properties", "^\\h*java\\.runtime\\.version\\h*[=:]\\h*['\"]?([^\\s'\"]+)")
-                .or(() -> Version.Wish.in(files, ".java-version"))
-                .or(() -> Version.Wish.ofTool(files, "java"))
+                .or(() -> Version.Constraint.in(files, ".java-version"))
+                .or(() -> Version.Constraint.ofTool(files, "java"))
                 .or(() -> built)
                 .map(Java::release)
                 .orElse(new Version(USUAL_RELEASE, ""));
@@ -66,33 +67,33 @@ final class Java implements Language {
             recipe.start = start;
             recipe.finish = "";
         } else {
-            // Spring Boot, Quarkus and Micronaut put these above their files
+            // In Spring Boot, Quarkus and Micronaut, these variables override the configuration files.
             recipe.start = "SERVER_PORT=$PORT QUARKUS_HTTP_PORT=$PORT MICRONAUT_SERVER_PORT=$PORT " + found;
         }
         return recipe;
     }
 
-    /** Gives the start command. */
+    /** Configures a Maven build and returns the start command. */
     private static String maven(Recipe recipe, Version version) {
         recipe.tools.add("Maven");
         recipe.buildImage = Recipe.LIBRARY + "maven:3-eclipse-temurin-" + version.number();
         recipe.caches.put(
                 "MAVEN_OPTS",
                 "'-Dmaven.repo.local=" + Recipe.CACHE + "/maven -XX:TieredStopAtLevel=1 -XX:+UseSerialGC'");
-        recipe.caches.put("MAVEN_CONFIG", ""); // the image sets it to a folder, which mvnw takes for an argument
+        recipe.caches.put("MAVEN_CONFIG", ""); // The image sets a folder, which mvnw would pass as an argument.
         recipe.build = "mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true package";
         return startsJar(recipe, "target", "target/quarkus-app/quarkus-run.jar");
     }
 
-    /** Gives the start command. */
+    /** Configures a Gradle build and returns the start command. */
     private static String gradle(SourceFiles files, List<String> scripts, Recipe recipe, Version version) {
         boolean wrapped = files.has(GRADLE_WRAPPER);
         recipe.tools.add("Gradle");
         recipe.buildImage = Recipe.LIBRARY
                 + (wrapped ? "eclipse-temurin:" + version.number() + "-jdk" : "gradle:jdk" + version.number());
         recipe.caches.put("GRADLE_USER_HOME", Recipe.CACHE + "/gradle");
-        Predicate<String> uses = regex -> scripts.stream().anyMatch(script -> files.says(script, regex));
-        // not by gradlew, which often has lost its mode or has the line ends of Windows
+        Predicate<String> uses = regex -> scripts.stream().anyMatch(script -> files.containsMatch(script, regex));
+        // Avoid gradlew, which often has lost its executable bit or has Windows line endings.
         String gradle = (wrapped ? "java -cp " + GRADLE_WRAPPER + " org.gradle.wrapper.GradleWrapperMain" : "gradle")
                 + " --no-daemon --build-cache ";
         if (uses.test("springframework\\.boot|spring\\.boot|quarkus|shadow")
@@ -107,7 +108,10 @@ final class Java implements Language {
         return "./app.sh";
     }
 
-    /** Only the build knows the name. Of each module's jars that can be run, the largest has the dependencies in it. */
+    /**
+     * Adds a step that finds the jar, whose name only the build knows, and returns the start command. It takes a
+     * module's largest runnable jar, which contains the dependencies.
+     */
     private static String startsJar(Recipe recipe, String folder, String quarkus) {
         String jar = theOnly(
                 "for d in . *; do for f in $(ls -S \"$d\"/" + folder + "/*.[jw]ar \"$d\"/" + quarkus
@@ -121,14 +125,20 @@ final class Java implements Language {
         return "java -XX:MaxRAMPercentage=75 $JAVA_OPTS -jar app.jar";
     }
 
-    /** @param search adds what it finds to the shell's arguments */
+    /**
+     * Returns a shell command that links to the only result of {@code search}, or fails. {@code search} appends its
+     * results to the shell's arguments.
+     */
     private static String theOnly(String search, String what, String link) {
         return "{ " + search + "; [ $# = 1 ] || { echo \"the build must make one " + what
                 + ", and made $#: $*\"; false; }; } && ln -sf \"$1\" " + link;
     }
 
-    /** From {@code 17}, {@code 1.8}, {@code 1_8}, {@code 21.0.2} or {@code temurin-21.0.2+13}. */
-    private static Version release(Version.Wish wish) {
+    /**
+     * Parses a version such as {@code 17}, {@code 1.8}, {@code 1_8} or {@code temurin-21.0.2+13}, and rounds it up to
+     * an LTS release.
+     */
+    private static Version release(Version.Constraint wish) {
         Matcher number = Pattern.compile("(?:[a-zA-Z][\\w-]*-)?(?:1[._])?(\\d{1,2})(?:[._+u-].*)?")
                 .matcher(wish.text());
         if (!number.matches()) {

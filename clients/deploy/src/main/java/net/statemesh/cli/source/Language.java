@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How projects of one language are recognised and built. */
+/** Recognises and builds the projects of one language. */
 interface Language {
     SourceKind kind();
 
-    /** Files at the top of a project that tell of it, the most telling first. */
+    /** Returns the files in a project's root that indicate this language, most specific first. */
     List<String> markers();
 
-    /** Programs with which its start commands begin, as a regular expression. */
+    /** Returns a regular expression for the executables with which its start commands begin. */
     String programs();
 
     /**
-     * Throws {@link SourceErrors#NO_START} where it has to find the start command and cannot.
+     * Returns the build recipe. Throws {@link SourceErrors#NO_START} if it must detect the start command and cannot.
      *
-     * @param marker the first of {@link #markers} that is there
-     * @param start the command that the project or the person has given; empty: none is needed; null: it is to be found
+     * @param marker the first of {@link #markers} that exists
+     * @param start the command from the project or the user; empty if none is needed, or null to detect it
      */
     Recipe recipe(SourceFiles files, String marker, @Nullable String start);
 

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Node.js, by package.json. */
+/** Builds Node.js projects, recognised by package.json. */
 final class Node implements Language {
     private static final String MANIFEST = "package.json";
     private static final List<String> LINES = List.of("24", "22", "20", "18", "16", "14");
-    /** Lines with long-term support, from 4 on. */
+    /** The code names of the LTS lines, starting with Node 4. */
     private static final List<String> NAMES = List.of(
             "argon",
             "boron",
@@ -29,7 +29,7 @@ final class Node implements Language {
             "iron",
             "jod",
             "krypton");
-    /** Servers that frameworks write, by the package that writes them. */
+    /** The start commands of servers that frameworks generate, by package. */
     private static final Map<String, String> BUILT_SERVERS = new TreeMap<>(Map.of(
             "next", "next start",
             "nuxt", "node .output/server/index.mjs",
@@ -94,16 +94,16 @@ final class Node implements Language {
         return recipe;
     }
 
-    /** Empty where the build writes web pages. */
+    /** Detects the start command. Returns an empty string if the build produces a static site. */
     private static String start(SourceFiles files, PackageJson project, NodeInstaller installer) {
-        if (NodePages.areAllThatIsBuilt(files, project)) {
+        if (NodePages.isStaticSite(files, project)) {
             return "";
         }
         String script = project.script("start").startsWith("nest start") && project.hasScript("start:prod")
                 ? "start:prod"
                 : "start";
-        if (project.hasScript(script) && !NodePages.isForDevelopers(project.script(script))) {
-            // without the package manager in between it starts sooner and hears signals
+        if (project.hasScript(script) && !NodePages.isDevServer(project.script(script))) {
+            // Without the package manager as its parent, the process starts sooner and receives signals.
             boolean alone = !project.hasScript("pre" + script)
                     && !project.script(script).contains("npm_")
                     && !installer.resolvesModules();
@@ -129,13 +129,13 @@ final class Node implements Language {
         return BUILT_SERVERS.keySet().stream().filter(project::uses).findFirst().map(BUILT_SERVERS::get);
     }
 
-    private static Optional<Version.Wish> wish(SourceFiles files, PackageJson project) {
-        return Version.Wish.in(files, ".nvmrc")
-                .or(() -> Version.Wish.in(files, ".node-version"))
-                .or(() -> Version.Wish.ofTool(files, "nodejs|node"))
-                .or(() -> Version.Wish.at(MANIFEST, project.root().at("/volta/node")))
-                .or(() -> Version.Wish.at(MANIFEST, project.root().at("/engines/node")))
-                .map(wish -> new Version.Wish(wish.file(), number(wish.text())));
+    private static Optional<Version.Constraint> wish(SourceFiles files, PackageJson project) {
+        return Version.Constraint.in(files, ".nvmrc")
+                .or(() -> Version.Constraint.in(files, ".node-version"))
+                .or(() -> Version.Constraint.ofTool(files, "nodejs|node"))
+                .or(() -> Version.Constraint.at(MANIFEST, project.root().at("/volta/node")))
+                .or(() -> Version.Constraint.at(MANIFEST, project.root().at("/engines/node")))
+                .map(wish -> new Version.Constraint(wish.file(), number(wish.text())));
     }
 
     private static String number(String wish) {

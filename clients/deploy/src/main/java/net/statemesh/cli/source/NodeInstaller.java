@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * npm, pnpm or Yarn, as the project asks for it.
+ * The package manager that a Node project uses: npm, pnpm or Yarn.
  *
  * @param version empty for the npm that comes with Node
- * @param lock the lock file; empty where there is none
+ * @param lock the lock file's name, or empty
  */
 record NodeInstaller(SourceFiles files, PackageJson project, String name, String version, String lock) {
     private static final Pattern NAMED =
@@ -44,7 +44,7 @@ record NodeInstaller(SourceFiles files, PackageJson project, String name, String
                 .orElse("");
     }
 
-    /** Each refuses the lock files of other versions of itself. */
+    /** Derives the version from the lock file, because these tools reject lock files of other versions. */
     private static String versionOfLock(SourceFiles files, String name) {
         return switch (name) {
             case "pnpm" ->
@@ -54,7 +54,7 @@ record NodeInstaller(SourceFiles files, PackageJson project, String name, String
                     case "6" -> "8";
                     default -> "10";
                 };
-            case "yarn" -> files.says("yarn.lock", "^__metadata:") ? "4" : "1";
+            case "yarn" -> files.containsMatch("yarn.lock", "^__metadata:") ? "4" : "1";
             default -> "";
         };
     }
@@ -63,9 +63,12 @@ record NodeInstaller(SourceFiles files, PackageJson project, String name, String
         return name + " run " + script;
     }
 
-    /** Yarn's Plug'n'Play has no node_modules: only what Yarn starts finds its modules. */
+    /**
+     * Whether Yarn's Plug'n'Play is used. It has no node_modules, so only processes that Yarn starts find their
+     * modules.
+     */
     boolean resolvesModules() {
-        return isModernYarn() && !files.says(".yarnrc.yml", "^nodeLinker: *['\"]?(node-modules|pnpm)");
+        return isModernYarn() && !files.containsMatch(".yarnrc.yml", "^nodeLinker: *['\"]?(node-modules|pnpm)");
     }
 
     boolean needsCompilerOrGit() {
@@ -77,7 +80,7 @@ record NodeInstaller(SourceFiles files, PackageJson project, String name, String
                         .anyMatch(project::uses);
     }
 
-    /** @param tools whether the build or the start may need development dependencies */
+    /** Adds the install step. {@code tools} says whether the build or start may need development dependencies. */
     void describe(Recipe recipe, boolean tools) {
         boolean scripted =
                 Stream.of("preinstall", "install", "postinstall", "prepare").anyMatch(project::hasScript);

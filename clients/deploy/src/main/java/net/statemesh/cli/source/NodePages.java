@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Projects of Node whose build writes web pages, and which need no Node to run. */
+/** Recognises Node projects whose build produces a static site, which runs without Node. */
 final class NodePages {
-    private static final Pattern FOR_DEVELOPERS = Pattern.compile(
+    private static final Pattern DEV_SERVER = Pattern.compile(
             "(^|[\\s&])(vite( dev| serve| preview)?( --.*)?$|(react-scripts|craco|docusaurus) start|(ng|vue-cli-service|webpack) serve|webpack-dev-server"
                     + "|parcel(?! build)|gatsby develop|(astro|next|nuxt) dev|eleventy .*--serve)");
     private static final List<String> GENERATORS = List.of(
@@ -44,9 +44,9 @@ final class NodePages {
 
     private NodePages() {}
 
-    /** Whether there is a build, and index.html loads what no browser can run without it. */
+    /** Whether there is a build script, and index.html loads code that a browser cannot run unbuilt. */
     static boolean needBuild(SourceFiles top) {
-        if (!top.has("package.json") || !top.says("package.json", "\"build\"\\s*:")) {
+        if (!top.has("package.json") || !top.containsMatch("package.json", "\"build\"\\s*:")) {
             return false;
         }
         String page = top.text("index.html").replaceAll("(?s)<!--.*?-->", "");
@@ -97,23 +97,23 @@ final class NodePages {
         return text.contains("import.meta.env");
     }
 
-    /** Whether a script starts the server that a tool has for whoever edits. */
-    static boolean isForDevelopers(String script) {
-        return FOR_DEVELOPERS.matcher(script).find();
+    /** Whether a script starts a development server. */
+    static boolean isDevServer(String script) {
+        return DEV_SERVER.matcher(script).find();
     }
 
-    static boolean areAllThatIsBuilt(SourceFiles files, PackageJson project) {
+    static boolean isStaticSite(SourceFiles files, PackageJson project) {
         boolean exports = files.present("next.config.js", "next.config.mjs", "next.config.ts").stream()
-                .anyMatch(file -> files.says(file, "^[^/\\n]*\\boutput: *['\"]export"));
+                .anyMatch(file -> files.containsMatch(file, "^[^/\\n]*\\boutput: *['\"]export"));
         boolean startsNoServer = project.hasScript("start")
-                ? isForDevelopers(project.script("start"))
+                ? isDevServer(project.script("start"))
                 : GENERATORS.stream().anyMatch(project::uses);
         return project.hasScript("build")
                 && (exports || (startsNoServer && SERVERS.stream().noneMatch(project::uses)));
     }
 
     static void describe(PackageJson project, Recipe recipe) {
-        // for most tools `public` is what goes in, so it comes last
+        // For most tools `public` is an input folder, so it comes last.
         recipe.pages = List.of(
                 "dist",
                 "dist/*/browser",

@@ -9,12 +9,11 @@ import net.statemesh.cli.CliErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the person who deploys says about the build; null: what is recognised.
+ * The user's build settings. A null value is detected from the sources.
  *
- * @param dockerfile relative to the folder
- * @param pages the folder into which the build writes web pages
- * @param port where the application listens
- * @param arguments names of the variables that the build is given
+ * @param dockerfile relative to the source folder
+ * @param pages the folder into which the build writes a static site
+ * @param arguments the names of the build arguments
  */
 public record Overrides(
         @Nullable SourceKind kind,
@@ -43,7 +42,7 @@ public record Overrides(
         }
     }
 
-    /** Whether something is said that only the build of a language can heed. */
+    /** Whether a setting is present that only a language build uses. */
     boolean concernsRecipe() {
         return Stream.of(start, build, baseImage, buildImage, pages).anyMatch(Objects::nonNull);
     }

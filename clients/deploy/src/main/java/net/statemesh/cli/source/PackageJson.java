@@ -4,9 +4,9 @@ package net.statemesh.cli.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
 
-/** What a package.json says. */
+/** A parsed package.json. */
 record PackageJson(JsonNode root) {
-    /** Empty where there is none. */
+    /** Returns a script, or an empty string. */
     String script(String name) {
         return root.path("scripts").path(name).asText("").strip();
     }
@@ -20,7 +20,7 @@ record PackageJson(JsonNode root) {
                 || root.path("devDependencies").has(dependency);
     }
 
-    /** Where its dependencies come from: versions, addresses, folders. */
+    /** Returns the dependency specifiers: versions, URLs and folders. */
     Stream<String> origins() {
         return Stream.of("dependencies", "devDependencies", "optionalDependencies", "resolutions", "overrides")
                 .flatMap(list -> root.path(list).valueStream())

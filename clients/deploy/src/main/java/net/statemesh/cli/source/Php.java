@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** PHP under Apache httpd, with Composer where there is a composer.json. */
+/** Builds PHP projects for Apache httpd, with Composer if there is a composer.json. */
 final class Php implements Language {
     private static final String MANIFEST = "composer.json";
     private static final List<String> LINES = List.of("8.4", "8.3", "8.2", "8.1", "8.0", "7.4");
-    /** Heroku's way to say which folder is served. */
+    /** Matches Heroku's start command, whose argument is the document root. */
     private static final Pattern HEROKU =
             Pattern.compile("\\S*heroku-php-(?:apache2|nginx)(?: +-\\w +\\S+)*(?: +([\\w.][\\w./-]*))?");
-    /** Extensions that PHP's own image has. */
+    /** The extensions in the official PHP image. */
     private static final String BUILT_IN =
             "ext-(ctype|curl|date|dom|fileinfo|filter|hash|iconv|json|libxml|mbstring|mysqlnd|openssl|pcre|pdo|pdo_sqlite|phar|posix|random|readline|reflection|session|simplexml|sodium|spl|sqlite3|tokenizer|xml|xmlreader|xmlwriter|zlib)";
 
@@ -57,7 +57,7 @@ final class Php implements Language {
     public Recipe recipe(SourceFiles files, String marker, @Nullable String start) {
         JsonNode needs = files.has(MANIFEST) ? files.json(MANIFEST).path("require") : MissingNode.getInstance();
         Version version = Version.choose(
-                Version.Wish.at(MANIFEST, needs.path("php")).or(() -> Version.Wish.ofTool(files, "php")), LINES);
+                Version.Constraint.at(MANIFEST, needs.path("php")).or(() -> Version.Constraint.ofTool(files, "php")), LINES);
         Recipe recipe = new Recipe("PHP", version, "php:" + version.number() + "-apache");
         recipe.instructions.add("STOPSIGNAL SIGTERM");
         if (files.has(MANIFEST)) {
@@ -81,7 +81,7 @@ final class Php implements Language {
         return recipe;
     }
 
-    /** In Composer's own image, as that of PHP can unpack no archive. */
+    /** Installs dependencies in Composer's image, because the PHP image cannot unpack archives. */
     private static void composer(JsonNode needs, Recipe recipe) {
         recipe.tools.add("Composer");
         recipe.buildImage = Recipe.LIBRARY + "composer:2";

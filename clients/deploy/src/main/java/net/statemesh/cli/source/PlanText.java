@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A plan for people, and for programs. */
+/** Formats a build plan as text or JSON. */
 public final class PlanText {
     private PlanText() {}
 
-    /** What is said before every build. */
+    /** Returns the lines that are printed before every build. */
     public static List<String> summary(BuildPlan plan) {
         List<String> lines = new ArrayList<>();
         BuildPlan.Steps steps = plan.steps();
@@ -40,7 +40,7 @@ public final class PlanText {
         return lines;
     }
 
-    /** With the text of the Dockerfile that is used, which is empty for web pages. */
+    /** Returns the plan as JSON. {@code dockerfile} is the Dockerfile's text, or empty for a static site. */
     public static ObjectNode document(BuildPlan plan, String dockerfile) {
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
@@ -63,7 +63,7 @@ public final class PlanText {
         return document.put("dockerfile", dockerfile);
     }
 
-    /** Text of a stranger's files must not steer the terminal. */
+    /** Replaces control characters, so that untrusted files cannot control the terminal. */
     public static String printable(String line) {
         return line.replaceAll("[\\p{Cc}&&[^\\t]]", "?");
     }

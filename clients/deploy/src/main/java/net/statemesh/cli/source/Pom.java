@@ -16,7 +16,7 @@ import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** What a pom.xml says by itself, without its parents and profiles. */
+/** A parsed pom.xml, without its parents and profiles. */
 record Pom(Element project) {
     private static final String FILE = "pom.xml";
     private static final int MAX_REFERENCES = 8;
@@ -24,10 +24,10 @@ record Pom(Element project) {
     static Pom read(SourceFiles files) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true); // reads no other file or address
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true); // Disables external entities.
             factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
             DocumentBuilder parser = factory.newDocumentBuilder();
-            parser.setErrorHandler(new DefaultHandler()); // the usual one prints
+            parser.setErrorHandler(new DefaultHandler()); // The default handler prints errors.
             return new Pom(parser.parse(new org.xml.sax.InputSource(
                             new StringReader(files.text(FILE).strip())))
                     .getDocumentElement());
@@ -41,8 +41,8 @@ record Pom(Element project) {
         }
     }
 
-    /** The release of Java that it compiles for. */
-    Optional<Version.Wish> release() {
+    /** Returns the Java release that the project compiles for. */
+    Optional<Version.Constraint> release() {
         Stream<Element> configured = below(project, "build", "plugins", "plugin")
                 .filter(plugin -> below(plugin, "artifactId").anyMatch(id -> text(id).equals("maven-compiler-plugin")))
                 .flatMap(plugin ->
@@ -53,10 +53,10 @@ record Pom(Element project) {
         return Stream.concat(configured, properties)
                 .flatMap(element -> resolved(text(element)).stream())
                 .findFirst()
-                .map(text -> new Version.Wish(FILE, text));
+                .map(text -> new Version.Constraint(FILE, text));
     }
 
-    /** Nothing where it names a property that a parent has. */
+    /** Resolves a property reference. Returns empty if this file does not define the property. */
     private Optional<String> resolved(String value) {
         String text = value;
         for (int i = 0; i < MAX_REFERENCES && text.matches("\\$\\{.*}"); i++) {

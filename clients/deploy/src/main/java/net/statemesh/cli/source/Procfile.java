@@ -40,7 +40,7 @@ record Procfile(Map<String, String> commands) {
         return new Procfile(commands);
     }
 
-    /** The one that is deployed: {@code web}, else the only one that keeps running. */
+    /** Returns the process to deploy: {@code web}, or else the only one other than {@code release}. */
     Optional<String> process() {
         List<String> lasting =
                 commands.keySet().stream().filter(name -> !name.equals(RELEASE)).toList();
@@ -57,7 +57,7 @@ record Procfile(Map<String, String> commands) {
         return process().filter(name -> !name.equals(WEB)).isPresent();
     }
 
-    /** Empty where there is none. */
+    /** Returns the release command, or an empty string. */
     String release() {
         return commands.getOrDefault(RELEASE, "");
     }

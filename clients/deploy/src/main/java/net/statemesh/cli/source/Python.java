@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Python, by pip, uv, Poetry or Pipenv; Django, Flask and FastAPI start without being told how. */
+/** Builds Python projects that use pip, uv, Poetry or Pipenv. */
 final class Python implements Language {
     private static final String PROJECT = "pyproject.toml";
     private static final String REQUIREMENTS = "requirements.txt";
     private static final List<String> LINES = List.of("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8");
     private static final String PIP = "python -m pip install --user --disable-pip-version-check ";
     private static final String LISTED = "/tmp/requirements.txt";
-    /** What has no wheels, or comes from git. */
+    /** Matches dependencies that have no wheels or come from git. */
     private static final String COMPILED = "(?i)^[^#\\n]*(\\b(psycopg2|mysqlclient|uwsgi)(?![\\w-])|git\\+)";
 
     @Override
@@ -36,7 +36,7 @@ final class Python implements Language {
         Version version = Version.choose(wish(files), LINES);
         List<String> lists = Stream.concat(Stream.of(marker), files.matching("requirements/[^/]+\\.txt").stream())
                 .toList();
-        boolean compiles = lists.stream().anyMatch(list -> files.says(list, COMPILED));
+        boolean compiles = lists.stream().anyMatch(list -> files.containsMatch(list, COMPILED));
         Recipe recipe = new Recipe("Python", version, "python:" + version.number() + (compiles ? "" : "-slim"));
         recipe.environment.put("PYTHONUNBUFFERED", "1");
         recipe.environment.put(
@@ -45,8 +45,7 @@ final class Python implements Language {
         recipe.caches.put("XDG_CACHE_HOME", Recipe.CACHE);
         install(files, marker, version, recipe);
         PythonStart.describe(files, marker, start, recipe);
-        // projects that were only ever run by their framework's own server name no other; pip leaves alone one that is
-        // there
+        // Projects that only used their development server list no production server. pip keeps an installed one.
         Stream.of("gunicorn", "uvicorn")
                 .filter(server -> start == null && recipe.start.startsWith("python -m " + server))
                 .forEach(server -> recipe.install = Recipe.chain(recipe.install, PIP + server));
@@ -59,8 +58,8 @@ final class Python implements Language {
                 : files.first("uv.lock", "poetry.lock", "Pipfile.lock").orElse("");
         String source = lock.isEmpty() ? marker : lock;
         recipe.tools.add("pip (" + source + ")");
-        boolean listsItself = files.says(PROJECT, "^\\[project]")
-                && !files.says(PROJECT, "^dynamic *=.*dependencies")
+        boolean listsItself = files.containsMatch(PROJECT, "^\\[project]")
+                && !files.containsMatch(PROJECT, "^dynamic *=.*dependencies")
                 && !version.isBefore("3.11");
         String list = switch (source) {
             case "uv.lock" -> withTool("uv", "uv export --frozen --no-dev --no-emit-project --no-hashes");
@@ -79,16 +78,16 @@ final class Python implements Language {
                 installsItself ? PIP + "." : Recipe.chain(list, PIP + "-r " + (list.isEmpty() ? REQUIREMENTS : LISTED));
         boolean readsSources = installsItself
                 || (marker.equals(REQUIREMENTS)
-                        ? files.says(
+                        ? files.containsMatch(
                                 marker,
                                 "^\\h*(-[rcef]|--(requirement|constraint|editable|find-links)|\\.|[^#\\n:]*(/|\\.whl\\b))|file:")
-                        : files.says(marker, "\\b(path|workspace) *=|uv\\.workspace|file:"));
+                        : files.containsMatch(marker, "\\b(path|workspace) *=|uv\\.workspace|file:"));
         if (!readsSources) {
             recipe.manifests = marker.equals(REQUIREMENTS) ? List.of(marker) : files.present(PROJECT, "Pipfile", lock);
         }
     }
 
-    /** The tool only says what is locked, and stays out of the image. */
+    /** Exports the locked requirements with a temporary tool, which stays out of the image. */
     private static String withTool(String packages, String command) {
         return Recipe.chain(
                 "python -m venv /tmp/tool",
@@ -97,12 +96,12 @@ final class Python implements Language {
                 "rm -r /tmp/tool");
     }
 
-    private static Optional<Version.Wish> wish(SourceFiles files) {
-        return Version.Wish.in(files, ".python-version")
-                .or(() -> Version.Wish.in(files, "runtime.txt"))
-                .or(() -> Version.Wish.ofTool(files, "python"))
-                .or(() -> Version.Wish.at(files, PROJECT, "^\\h*(?:requires-)?python\\h*=\\h*['\"]([^'\"]+)"))
-                .or(() -> Version.Wish.at(files, "Pipfile", "^\\h*python_(?:full_)?version\\h*=\\h*['\"]([^'\"]+)"))
+    private static Optional<Version.Constraint> wish(SourceFiles files) {
+        return Version.Constraint.in(files, ".python-version")
+                .or(() -> Version.Constraint.in(files, "runtime.txt"))
+                .or(() -> Version.Constraint.ofTool(files, "python"))
+                .or(() -> Version.Constraint.at(files, PROJECT, "^\\h*(?:requires-)?python\\h*=\\h*['\"]([^'\"]+)"))
+                .or(() -> Version.Constraint.at(files, "Pipfile", "^\\h*python_(?:full_)?version\\h*=\\h*['\"]([^'\"]+)"))
                 .map(wish -> wish.without("(?i)^c?python[-@ ]?"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the application in a project of Python. */
+/** Detects the start command of a Python project. */
 final class PythonStart {
     private static final String GUNICORN = "python -m gunicorn --bind 0.0.0.0:$PORT ";
     private static final String UVICORN = "python -m uvicorn --host 0.0.0.0 --port $PORT ";
@@ -32,7 +32,7 @@ final class PythonStart {
         }
     }
 
-    /** These servers listen on the loopback address and a port of their own, unless a variable or an option says otherwise. */
+    /** Sets variables for servers that would otherwise listen on loopback and their own default port. */
     private static void listenOnPort(SourceFiles files, String marker, Recipe recipe) {
         if (recipe.start.contains("streamlit ")) {
             recipe.environment.put("STREAMLIT_SERVER_HEADLESS", "true");
@@ -43,18 +43,21 @@ final class PythonStart {
         } else if (recipe.start.matches(".*\\bflask\\b.* run\\b.*")) {
             recipe.environment.put("FLASK_RUN_HOST", "0.0.0.0");
             recipe.portVariables.add("FLASK_RUN_PORT");
-        } else if (files.says(marker, "(?i)^\\W*gradio\\b")) {
+        } else if (files.containsMatch(marker, "(?i)^\\W*gradio\\b")) {
             recipe.environment.put("GRADIO_SERVER_NAME", "0.0.0.0");
             recipe.portVariables.add("GRADIO_SERVER_PORT");
         }
     }
 
-    /** The main script: one with a customary name, else the one nearest to the top. The scripts in {@code pages} are its subpages. */
+    /**
+     * Finds Streamlit's main script: one with a customary name, or else the one nearest to the root. Scripts in
+     * {@code pages} are subpages.
+     */
     private static Optional<String> streamlit(SourceFiles files, Recipe recipe) {
         Optional<String> main = Stream.concat(
                         files.present("streamlit_app.py", "app.py", "main.py", "Home.py").stream(),
                         files.matching("(?!(.*/)?pages/)" + MODULES).stream())
-                .filter(file -> files.says(file, "^(?:import|from) +streamlit\\b"))
+                .filter(file -> files.containsMatch(file, "^(?:import|from) +streamlit\\b"))
                 .findFirst();
         main.ifPresent(file -> recipe.tools.add("Streamlit"));
         return main.map(file -> "python -m streamlit run " + file + " --server.address 0.0.0.0 --server.port $PORT");
@@ -63,11 +66,11 @@ final class PythonStart {
     private static Optional<String> django(SourceFiles files, Recipe recipe) {
         recipe.tools.add("Django");
         List<String> settings = files.matching("(.*/)?settings(/\\w+|\\w*)\\.py");
-        if (settings.stream().anyMatch(file -> files.says(file, "^STATIC_ROOT *="))) {
+        if (settings.stream().anyMatch(file -> files.containsMatch(file, "^STATIC_ROOT *="))) {
             recipe.build = "python manage.py collectstatic --noinput";
         }
         settings.stream()
-                .filter(file -> files.says(file, "^ALLOWED_HOSTS *= *\\[ *]"))
+                .filter(file -> files.containsMatch(file, "^ALLOWED_HOSTS *= *\\[ *]"))
                 .forEach(
                         file -> recipe.notes.add(
                                 "ALLOWED_HOSTS in " + file
@@ -77,7 +80,7 @@ final class PythonStart {
                 .map(file -> GUNICORN + module(file) + ":application");
     }
 
-    /** @param factory how the server is told of a function that makes the application */
+    /** Finds a framework's application object. {@code factory} is the server's argument for a factory function. */
     private static Optional<String> framework(
             SourceFiles files, String name, String server, String factory, Recipe recipe) {
         String made = "(?: *:[^=\\n]+)? *= *(?:\\w+\\.)?" + name + "\\(";
@@ -85,7 +88,7 @@ final class PythonStart {
             Optional<String> application = files.find(file, "^(\\w+)" + made)
                     .map(variable -> module(file) + ":" + variable)
                     .or(() -> Optional.of(factory.replace("%s", module(file)))
-                            .filter(call -> files.says(file, "^def create_app\\(") && files.says(file, made)));
+                            .filter(call -> files.containsMatch(file, "^def create_app\\(") && files.containsMatch(file, made)));
             if (application.isPresent()) {
                 recipe.tools.add(name);
                 return application.map(found -> server + found);

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.images.RecipeBuild;
 
-/** The steps of a build, as a {@link Language} fills them in. Commands are those of /bin/sh, run in {@value #FOLDER}. */
+/** The build steps that a {@link Language} fills in. Commands run with /bin/sh in {@value #FOLDER}. */
 final class Recipe {
     static final String FOLDER = "/app";
     static final String HOME = "/home/app";
-    /** Is kept from one build to the next, and is no part of the image. */
+    /** The cache folder, which persists between builds and is not part of the image. */
     static final String CACHE = RecipeBuild.CACHE;
 
     static final String LIBRARY = "docker.io/library/";
@@ -21,42 +21,42 @@ final class Recipe {
     final List<String> tools = new ArrayList<>();
     String buildImage;
     String baseImage;
-    /** Of the build and of the application. */
+    /** Variables for both the build and the application. */
     final Map<String, String> environment = new LinkedHashMap<>();
-    /** Of the build alone: what leads its tools to {@link #CACHE}. */
+    /** Build-only variables, which point tools to {@link #CACHE}. */
     final Map<String, String> caches = new LinkedHashMap<>();
-    /** Instructions that the application's image needs beside the usual ones. */
+    /** Additional Dockerfile instructions for the final image. */
     final List<String> instructions = new ArrayList<>();
-    /** All that {@link #install} reads, so that it is done again only when they change; empty: it reads anything. */
+    /** The files that {@link #install} reads, so that it reruns only when they change. Empty means any file. */
     List<String> manifests = List.of();
 
     String install = "";
     String build = "";
-    /** Follows the build, whoever has given that. */
+    /** Runs after the build command, even if the user overrides that. */
     String finish = "";
 
     String start = "";
-    /** Where a build that writes web pages may leave them, the most likely first. */
+    /** The candidate output folders of a static site, most likely first. */
     List<String> pages = List.of();
 
     boolean singlePage;
-    /** The port that the program has written into it; 0 where it takes PORT, as far as can be seen. */
+    /** The port that is hard-coded in the source, or 0 if none was found. */
     int fixedPort;
     /** Variables besides PORT from which the server reads its port. */
     final List<String> portVariables = new ArrayList<>();
 
     final List<String> notes = new ArrayList<>();
 
-    /** Built and run in the same image. */
+    /** Creates a recipe that builds and runs in the same image. */
     Recipe(String language, Version version, String image) {
         tools.add(language + " " + version);
         buildImage = LIBRARY + image;
         baseImage = buildImage;
     }
 
-    /** Takes note of the port that {@code listening} finds in a program that knows nothing of PORT. */
+    /** Records the port that the regular expression {@code listening} finds, unless the file reads PORT. */
     void readPort(SourceFiles files, String program, String listening) {
-        if (!files.says(program, "(?i)env\\w*\\W+PORT\\b|\\bPORT\\b.*\\.env\\b")) {
+        if (!files.containsMatch(program, "(?i)env\\w*\\W+PORT\\b|\\bPORT\\b.*\\.env\\b")) {
             files.find(program, listening)
                     .map(Integer::parseInt)
                     .filter(port -> port >= 1 && port <= 65535)
@@ -64,7 +64,7 @@ final class Recipe {
         }
     }
 
-    /** One after the other, as long as they succeed. */
+    /** Joins the non-empty commands with {@code &&}. */
     static String chain(String... commands) {
         return Stream.of(commands).filter(command -> !command.isEmpty()).collect(Collectors.joining(" && "));
     }

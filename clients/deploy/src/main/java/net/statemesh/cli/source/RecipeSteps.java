@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.images.StaticSite;
 
-/** Lays what the person has said over a recipe, and writes its Dockerfile. */
+/** Applies the user's overrides to a recipe and generates its Dockerfile. */
 final class RecipeSteps {
     private static final int USUAL_PORT = 8080;
     private static final String USER = "65532:65532";
-    /** The first process of a container gets no signal that it has not asked for, so a shell passes them on. */
+    /** A shell that forwards signals, because PID 1 ignores signals for which it has no handler. */
     private static final String INIT = "trap 'kill $!; wait $!' TERM INT; \"$@\" & wait $!";
-    /** What means the same after {@code RUN} as it does to a shell. */
+    /** Matches commands that mean the same after {@code RUN} as in a shell. */
     private static final Pattern ONE_LINE = Pattern.compile("(?![\\s\\[#-])(?!.*<<)[ -~]*[!-\\[\\]-~]");
-    /** A program with arguments, after any number of others: {@code exec} before it lets it hear signals. */
+    /** Splits off the last simple command, so that {@code exec} can be inserted and the process receives signals. */
     private static final Pattern LAST_PROGRAM = Pattern.compile(
             "((?:[^'\"`()|;&\\n#\\\\]+(?:&&|;) *)*(?:\\w+=[\\w.,:/$=-]* +)*+)(?!(?:exec|cd|export|if|for|while|until|case|done|fi|esac|wait|exit|\\.)(?: |$))([\\w./][^\\s=|;&()`]*(?: [^|;&()`\\n]*)?)");
 
@@ -33,7 +33,7 @@ final class RecipeSteps {
         this.overrides = overrides;
     }
 
-    /** @param worker whether it listens on no port, unless one is given */
+    /** Returns the steps. A {@code worker} gets no port unless the user gives one. */
     static BuildPlan.Steps of(Recipe recipe, Overrides overrides, boolean worker) {
         RecipeSteps steps = new RecipeSteps(recipe, overrides);
         steps.override();
@@ -76,7 +76,9 @@ final class RecipeSteps {
         return given;
     }
 
-    /** What changes with every edit comes last: buildah does all steps again that follow one that has changed. */
+    /**
+     * Writes the Dockerfile. The sources come last, because a changed step invalidates the cache of all later steps.
+     */
     private void write(int port) {
         boolean pages = recipe.start.isEmpty();
         boolean oneStage = !pages && recipe.buildImage.equals(recipe.baseImage);

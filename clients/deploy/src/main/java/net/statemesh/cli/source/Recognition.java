@@ -15,9 +15,9 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.images.ImageErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a folder is, and how it is built. */
+/** Detects the kind of project in a folder and plans its build. */
 public final class Recognition {
-    /** Node comes last: projects of every language have a package.json for their styles and scripts. */
+    /** Node comes last, because projects in every language may have a package.json for their assets. */
     private static final List<Language> LANGUAGES =
             List.of(new Java(), new Go(), new Python(), new Ruby(), new Php(), new Node());
 
@@ -27,17 +27,17 @@ public final class Recognition {
     private Recognition() {}
 
     /**
-     * Fails where nothing is recognised, or where what was said does not fit what is.
+     * Plans a build. Throws if no project is recognised, or if the overrides do not fit it.
      *
-     * @param folder its name, for people
-     * @param top all files at its top
-     * @param kept those that a build gets to see, at any depth; asked for only where a language is built
+     * @param folder the folder's name for messages
+     * @param top all files in the folder's root
+     * @param kept the files that a build receives, at any depth
      */
     public static BuildPlan plan(String folder, SourceFiles top, Supplier<SourceFiles> kept, Overrides overrides) {
         return plan(folder, top, kept, kept, overrides);
     }
 
-    /** As the other form; {@code published} lists the files that a static site would serve, which ignore files do not reduce. */
+    /** Plans a build. {@code published} lists the files that a static site would serve, regardless of ignore files. */
     public static BuildPlan plan(
             String folder,
             SourceFiles top,
@@ -90,7 +90,7 @@ public final class Recognition {
         if (overrides.concernsRecipe()) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--start-command, --build-command, --base-image, --build-image and --pages do not go with '" + file
+                    "--start-command, --build-command, --base-image, --build-image and --pages cannot be used with '" + file
                             + "'.",
                     List.of(),
                     List.of("leave them out", "--as LANGUAGE builds the sources instead"));
@@ -119,7 +119,7 @@ public final class Recognition {
         }
         return composeFile(top)
                 .or(() -> top.matching("[^/]+\\.ya?ml").stream()
-                        .filter(file -> top.says(file, "^apiVersion:"))
+                        .filter(file -> top.containsMatch(file, "^apiVersion:"))
                         .findFirst())
                 .map(file -> "statemesh deploy -f " + path + " deploys " + file);
     }
@@ -138,7 +138,7 @@ public final class Recognition {
         return file + " is published with the pages, and nothing is built: --as " + kind + " builds by it";
     }
 
-    /** A build that misses them succeeds as a rule, with other values. */
+    /** Notes excluded env files, because a build without them usually succeeds with other values. */
     private static List<String> leftOut(SourceFiles top, SourceFiles kept) {
         return top.present(".env", ".env.production").stream()
                 .filter(file -> !kept.has(file))
@@ -208,7 +208,7 @@ public final class Recognition {
         }
         evidence.add(
                 top.paths().isEmpty()
-                        ? "it has no file at its top"
+                        ? "it has no files at the top level"
                         : "found " + top.paths().stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                                 + (top.paths().size() > MAX_NAMED ? ", …" : ""));
         return new StateMeshException(

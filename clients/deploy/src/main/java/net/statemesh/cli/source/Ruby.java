@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Ruby, by Bundler: Rails, and whatever has a config.ru. */
+/** Builds Rails and Rack projects with Bundler. */
 final class Ruby implements Language {
     private static final String MANIFEST = "Gemfile";
     private static final String LOCK = "Gemfile.lock";
@@ -30,7 +30,7 @@ final class Ruby implements Language {
     @Override
     public Recipe recipe(SourceFiles files, String marker, @Nullable String start) {
         Version version = Version.choose(wish(files), LINES);
-        // not the slim one: Puma and the drivers of databases are compiled when they are installed
+        // The slim image cannot compile Puma and the database drivers.
         Recipe recipe = new Recipe("Ruby", version, "ruby:" + version.number());
         recipe.tools.add("Bundler");
         recipe.environment.put("GEM_HOME", Recipe.HOME + "/gems");
@@ -42,9 +42,9 @@ final class Ruby implements Language {
         recipe.caches.put("BUNDLE_GLOBAL_GEM_CACHE", "true");
         boolean vendored = files.hasFolder("vendor/cache");
         recipe.install = "bundle install" + (vendored ? " --local --no-cache" : "");
-        if (!vendored && !files.says(MANIFEST, "^[^#\\n]*\\b(gemspec|path|eval_gemfile|require_relative|File)\\b")) {
+        if (!vendored && !files.containsMatch(MANIFEST, "^[^#\\n]*\\b(gemspec|path|eval_gemfile|require_relative|File)\\b")) {
             recipe.manifests = files.present(MANIFEST, LOCK, VERSION_FILE, ".tool-versions");
-            // the sources bring the lock file again, without the platform that Bundler may have added to it
+            // Copying the sources restores the lock file, without the platform that Bundler may have added.
             recipe.finish = files.has(LOCK) ? "bundle install --local --quiet" : "";
         }
         boolean rails = files.has("config/application.rb") && files.has("bin/rails");
@@ -60,7 +60,7 @@ final class Ruby implements Language {
         recipe.environment.put("RAILS_ENV", "production");
         recipe.environment.put("RAILS_LOG_TO_STDOUT", "1");
         recipe.environment.put("RAILS_SERVE_STATIC_FILES", "1");
-        if (files.says(LOCK, "^ +(sprockets-rails|propshaft) ") && files.hasFolder("app/assets")) {
+        if (files.containsMatch(LOCK, "^ +(sprockets-rails|propshaft) ") && files.hasFolder("app/assets")) {
             recipe.build = "SECRET_KEY_BASE=unused bundle exec rails assets:precompile";
         }
         recipe.notes.add("Rails needs SECRET_KEY_BASE or RAILS_MASTER_KEY in its environment");
@@ -73,17 +73,17 @@ final class Ruby implements Language {
         if (!files.has("config.ru")) {
             throw SourceErrors.noStart(MANIFEST, "bin/rails and config.ru", "add a config.ru");
         }
-        return files.says(MANIFEST, "^\\h*gem\\W+puma['\"]")
+        return files.containsMatch(MANIFEST, "^\\h*gem\\W+puma['\"]")
                 ? "bundle exec puma --bind tcp://0.0.0.0:$PORT"
                 : "bundle exec rackup --host 0.0.0.0 --port $PORT";
     }
 
-    /** The Gemfile first: Bundler refuses any other. */
-    private static Optional<Version.Wish> wish(SourceFiles files) {
+    /** Prefers the Gemfile's version, because Bundler rejects any other. */
+    private static Optional<Version.Constraint> wish(SourceFiles files) {
         return files.find(MANIFEST, "^\\h*ruby[ (]+((?:['\"][^'\"]+['\"][, ]*)+)")
-                .map(text -> new Version.Wish(MANIFEST, text).without("['\"]"))
-                .or(() -> Version.Wish.in(files, VERSION_FILE))
-                .or(() -> Version.Wish.ofTool(files, "ruby"))
+                .map(text -> new Version.Constraint(MANIFEST, text).without("['\"]"))
+                .or(() -> Version.Constraint.in(files, VERSION_FILE))
+                .or(() -> Version.Constraint.ofTool(files, "ruby"))
                 .map(wish -> wish.without("^ruby-|-?p\\d+$"));
     }
 }

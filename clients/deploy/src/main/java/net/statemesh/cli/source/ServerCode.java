@@ -70,7 +70,7 @@ public final class ServerCode {
                     .sorted(Comparator.comparingLong(
                             path -> path.chars().filter(letter -> letter == '/').count()))
                     .limit(MAX_FILES_READ)
-                    .filter(path -> published.says(path, sign.text()))
+                    .filter(path -> published.containsMatch(path, sign.text()))
                     .forEach(path -> found.add(new Found(path, sign.kind())));
         }
         return new ServerCode(found.stream().distinct().toList());

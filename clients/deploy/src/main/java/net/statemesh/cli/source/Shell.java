@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.source;
 
-/** Text for /bin/sh. */
+/** Quoting for /bin/sh. */
 public final class Shell {
     private Shell() {}
 
-    /** One word that means {@code text}, whatever is in it. */
+    /** Quotes any text as one shell word. */
     public static String quoted(String text) {
         return text.matches("[\\w./:=@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -6,11 +6,11 @@ import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 
-/** What can go wrong between sources and the plan of their build. */
+/** The error codes for fetching sources and planning their build. */
 public final class SourceErrors {
-    /** A file of the project, such as package.json, pom.xml, Procfile or one with a version, cannot be understood. */
+    /** A project file, such as package.json, pom.xml, a Procfile or a version file, is malformed. */
     public static final ErrorCode MALFORMED = new ErrorCode("SM-SOURCE-001", ErrorKind.USER);
-    /** The language was recognised, but not what starts the application. */
+    /** The language was recognised, but no start command was found. */
     public static final ErrorCode NO_START = new ErrorCode("SM-SOURCE-002", ErrorKind.USER);
     /** Git is missing, or could not fetch the sources or add the remote. */
     public static final ErrorCode GIT = new ErrorCode("SM-SOURCE-003", ErrorKind.USER);

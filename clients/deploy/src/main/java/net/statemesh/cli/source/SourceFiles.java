@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of a project.
+ * Read access to the files of a project.
  *
- * @param paths relative, with slashes
- * @param reader gives the bytes of a file; nothing where there is none
+ * @param paths relative paths with forward slashes
+ * @param reader returns a file's bytes, or empty if it does not exist
  */
 public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byte[]>> reader) {
     private static final ObjectMapper JSON =
@@ -37,7 +37,6 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
         return !paths.subSet(path + "/", path + "0").isEmpty();
     }
 
-    /** Those of {@code candidates} that are there. */
     List<String> present(String... candidates) {
         return Stream.of(candidates).filter(this::has).toList();
     }
@@ -46,7 +45,10 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
         return present(candidates).stream().findFirst();
     }
 
-    /** The application's own files with such a path, those nearest to the top first. Their names are safe in commands. */
+    /**
+     * Returns matching paths, shallowest first, without tests, examples and vendored code. They are safe in shell
+     * commands.
+     */
     List<String> matching(String regex) {
         return paths.stream()
                 .filter(Pattern.compile(regex).asMatchPredicate())
@@ -62,12 +64,12 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
         return PLAIN_NAME.matcher(name).matches();
     }
 
-    /** With lines that end in LF; empty where there is no such file. */
+    /** Returns a file's text with LF line endings, or an empty string if it does not exist. */
     String text(String path) {
         return reader.apply(path).map(SourceFiles::decoded).orElse("");
     }
 
-    /** The first group of the first match; {@code ^} and {@code $} are those of lines. */
+    /** Returns the first group of the first match, in multiline mode. */
     Optional<String> find(String path, String regex) {
         return Pattern.compile(regex, Pattern.MULTILINE)
                 .matcher(text(path))
@@ -76,7 +78,7 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
                 .findFirst();
     }
 
-    boolean says(String path, String regex) {
+    boolean containsMatch(String path, String regex) {
         return find(path, "(" + regex + ")").isPresent();
     }
 
@@ -97,7 +99,9 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
         throw SourceErrors.malformed(path, problem, "fix the file and deploy again");
     }
 
-    /** Editors on Windows begin with a mark of the encoding, and PowerShell's {@code >} writes UTF-16. */
+    /**
+     * Decodes text, honouring a byte order mark. Windows editors write one, and PowerShell's {@code >} writes UTF-16.
+     */
     static String decoded(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
         String text =

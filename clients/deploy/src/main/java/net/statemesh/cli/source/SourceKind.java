@@ -3,7 +3,7 @@ package net.statemesh.cli.source;
 
 import java.util.Locale;
 
-/** What a folder is taken for. */
+/** The kind of project in a source folder. */
 public enum SourceKind {
     DOCKERFILE,
     PAGES,
@@ -14,7 +14,7 @@ public enum SourceKind {
     PHP,
     RUBY;
 
-    /** As {@code --as} takes it. */
+    /** Returns the value for {@code --as}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

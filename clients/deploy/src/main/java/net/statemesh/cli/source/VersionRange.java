@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Versions as npm, Composer, Bundler and Python's packages ask for them.
+ * A version range in the syntax of npm, Composer, Bundler or Python packages.
  *
- * @param alternatives each a list of bounds that must all hold
+ * @param alternatives each is a list of bounds that must all hold
  */
 record VersionRange(List<List<Bound>> alternatives) {
     private static final Pattern BOUND = Pattern.compile(
             "\\G[\\s,]*(>=|<=|~=|~>|!=|={1,3}|[<>^~]|)\\s*[vV]?(?:(\\d{1,4}(?:\\.\\d{1,4}){0,2})(?:\\.[xX*])*|[xX*])(?=[\\s,<>]|$)[\\s,]*");
-    /** Stands for whichever release of a line is the newest. */
+    /** Stands for the newest release of a line. */
     private static final int NEWEST = 9999;
 
     private static final int PARTS = 3;
@@ -44,7 +44,7 @@ record VersionRange(List<List<Bound>> alternatives) {
         }
     }
 
-    /** @param composer whose {@code ~8.1} reaches to 9, where that of the others ends before 8.2 */
+    /** Parses a range. For {@code composer}, {@code ~8.1} ends before 9; otherwise it ends before 8.2. */
     static Optional<VersionRange> parse(String text, boolean composer) {
         List<List<Bound>> alternatives = new ArrayList<>();
         for (String alternative : text.split("\\|\\|?", -1)) {
@@ -62,7 +62,10 @@ record VersionRange(List<List<Bound>> alternatives) {
         return Optional.of(new VersionRange(alternatives));
     }
 
-    /** The first line whose newest release will do; else the first version that it names itself, and admits. */
+    /**
+     * Returns the first line whose newest release is in range, or else the first version that the range names and
+     * admits.
+     */
     Optional<String> best(List<String> lines) {
         Stream<String> named = alternatives.stream()
                 .flatMap(List::stream)

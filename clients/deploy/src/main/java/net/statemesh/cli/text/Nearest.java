@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The known word that somebody probably meant: smallest Levenshtein distance, if it is small at all. */
+/** Suggests the known word with the smallest Levenshtein distance from a mistyped one, if that distance is small. */
 public final class Nearest {
     private Nearest() {}
 
@@ -20,7 +20,7 @@ public final class Nearest {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** One line of evidence, or none. */
+    /** Returns a suggestion as a line of evidence, or an empty list. */
     public static List<String> didYouMean(String typed, Collection<String> known) {
         return to(typed, known).map(word -> "did you mean '" + word + "'?").stream()
                 .toList();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Words that people mistype. */
+/** Suggestions for mistyped words. */
 @NullMarked
 package net.statemesh.cli.text;
 

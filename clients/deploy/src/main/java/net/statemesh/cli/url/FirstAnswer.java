@@ -18,9 +18,9 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until a URL is answered by its application: ready replicas are of no use before the router knows of them. */
+/** Polls a URL until the application responds, because ready replicas are of no use before the router knows them. */
 public final class FirstAnswer {
-    /** The router hears of a ready replica in milliseconds; after this long it does not hear at all. */
+    /** The time limit. A working router learns of a ready replica within milliseconds. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final long PAUSE_NANOS = 20_000_000;
@@ -30,12 +30,14 @@ public final class FirstAnswer {
     private final BooleanSupplier ordersCertificates;
     private final PublicRequest.Names names;
 
-    /** {@code authorityPem} is the zone's own, trusted beside those that the platform trusts. */
+    /** Creates a check that trusts the zone's public CA in addition to the platform's CAs. */
     public FirstAnswer(Optional<String> authorityPem) {
         this(authorityPem, () -> false, InetAddress::getByName);
     }
 
-    /** The same for a zone that may get certificates by ACME, perhaps of an authority that this machine does not know. */
+    /**
+     * Creates a check for a zone that may order ACME certificates, possibly from a CA that this machine does not trust.
+     */
     public static FirstAnswer of(Optional<String> authorityPem, BooleanSupplier ordersCertificates) {
         return new FirstAnswer(authorityPem, ordersCertificates, InetAddress::getByName);
     }
@@ -46,12 +48,12 @@ public final class FirstAnswer {
         this.names = names;
     }
 
-    /** The first answer that came from a replica; empty where this machine cannot ask for one; an error when no answer came in time. */
+    /** Returns the first routed response, or empty if DNS or an unknown CA prevents the check. Throws on timeout. */
     public Optional<PublicAnswer> await(URI url, Duration within) {
         return await(url, within, _ -> {});
     }
 
-    /** The same; {@code obstacles} hears why it is empty. */
+    /** Also reports to {@code obstacles} why the result is empty. */
     public Optional<PublicAnswer> await(URI url, Duration within, Consumer<String> obstacles) {
         PublicRequest request = new PublicRequest(tls(url), url, names);
         long deadlineNanos = System.nanoTime() + within.toNanos();
@@ -67,7 +69,7 @@ public final class FirstAnswer {
                 answered = true;
                 last = url + " returned " + answer;
             } catch (UnknownHostException e) {
-                // no matter of the zone's, and nothing that seconds change
+                // The zone does not control this, and a short wait will not fix it.
                 String host = url.getHost();
                 obstacles.accept(host + " does not resolve yet: *" + host.substring(host.indexOf('.'))
                         + " needs a DNS record that points to the zone's routers");
@@ -94,7 +96,7 @@ public final class FirstAnswer {
 
     private SSLContext tls(URI url) {
         try {
-            // no public authority certifies these names, and to read them all takes its time
+            // No public CA certifies these names, and loading all CAs is slow.
             return url.getHost().endsWith(".localhost")
                     ? ClientTls.context(authorityPem, null, null)
                     : ClientTls.besidePlatform(authorityPem);

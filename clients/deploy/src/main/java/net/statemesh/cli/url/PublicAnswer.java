@@ -5,36 +5,35 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a request to an application's URL was answered with.
+ * The response to a request for an application's URL.
  *
- * @param status of HTTP
- * @param routerCode error code when the router answered itself; empty when the application did
+ * @param routerCode the error code if the router generated the response, or empty if the application did
  */
 public record PublicAnswer(int status, String routerCode) {
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] (\\d{3})(?: .*)?");
     private static final Pattern OF_ROUTER = Pattern.compile("(?im)^server: statemesh\\r?$");
-    private static final Pattern HEAD_END = Pattern.compile("\r\n\r\n");
+    private static final Pattern HEADERS_END = Pattern.compile("\r\n\r\n");
     private static final Pattern CODE = Pattern.compile("SM-INGRESS-\\d{3}");
-    /** The router knows the name, and has asked a replica or followed a rule: what is wrong is the application's. */
+    /** Codes with which the router has tried a replica or applied a rule, so that routing itself works. */
     private static final Pattern OF_APPLICATION = Pattern.compile("SM-INGRESS-(10[568]|11[5-9])");
 
-    /** Reads the start of an HTTP/1 answer; {@link IllegalArgumentException} when it is none. */
-    static PublicAnswer parse(String answer) {
-        int end = answer.indexOf("\r\n");
-        Matcher line = STATUS_LINE.matcher(end < 0 ? answer : answer.substring(0, end));
+    /** Parses the start of an HTTP/1 response, or throws {@link IllegalArgumentException}. */
+    static PublicAnswer parse(String response) {
+        int end = response.indexOf("\r\n");
+        Matcher line = STATUS_LINE.matcher(end < 0 ? response : response.substring(0, end));
         if (!line.matches()) {
             throw new IllegalArgumentException("the response is not HTTP");
         }
-        int headEnd = answer.indexOf("\r\n\r\n");
-        String head = headEnd < 0 ? answer : answer.substring(0, headEnd);
-        Matcher code = CODE.matcher(answer);
+        int headEnd = response.indexOf("\r\n\r\n");
+        String head = headEnd < 0 ? response : response.substring(0, headEnd);
+        Matcher code = CODE.matcher(response);
         boolean ofRouter = OF_ROUTER.matcher(head).find() && code.find();
         return new PublicAnswer(Integer.parseInt(line.group(1)), ofRouter ? code.group() : "");
     }
 
-    /** Whether the rest of an answer that starts so would tell nothing more. */
+    /** Whether this prefix of a response is enough to classify it. */
     static boolean isEnough(CharSequence start) {
-        return HEAD_END.matcher(start).find()
+        return HEADERS_END.matcher(start).find()
                 && (!OF_ROUTER.matcher(start).find() || CODE.matcher(start).find());
     }
 
@@ -43,12 +42,12 @@ public record PublicAnswer(int status, String routerCode) {
         return routerCode.isEmpty() || OF_APPLICATION.matcher(routerCode).matches();
     }
 
-    /** Whether a browser would show what was asked for, or be sent elsewhere. */
+    /** Whether the application responded with a success or a redirect. */
     public boolean isGood() {
         return routerCode.isEmpty() && status >= 200 && status < 400;
     }
 
-    /** {@code 503 (SM-INGRESS-103)}. */
+    /** Returns a text such as {@code 503 (SM-INGRESS-103)}. */
     @Override
     public String toString() {
         return routerCode.isEmpty() ? Integer.toString(status) : status + " (" + routerCode + ")";

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * One request as a customer makes it: over TLS to the generated name. Names below {@code localhost} are on this machine, whatever the
- * resolver knows about them (RFC 6761, 6.3).
+ * One HTTPS request to an application's public name. Names below {@code localhost} always resolve to loopback (RFC
+ * 6761, 6.3).
  */
 public final class PublicRequest {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -32,7 +32,7 @@ public final class PublicRequest {
     private final URI url;
     private final Names names;
 
-    /** A router answers, with a certificate of an authority that is not trusted here: one for trials, perhaps. */
+    /** The router's certificate comes from a CA that is not trusted here, such as a staging CA. */
     public static final class UnknownAuthority extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -41,17 +41,17 @@ public final class PublicRequest {
         }
     }
 
-    /** Addresses of hosts. */
+    /** Resolves host names. */
     interface Names {
         InetAddress address(String host) throws UnknownHostException;
     }
 
-    /** {@code tls} trusts the authority that the router's certificates come from. */
+    /** Creates a request. {@code tls} must trust the CA of the router's certificates. */
     public PublicRequest(SSLContext tls, URI url) {
         this(tls, url, InetAddress::getByName);
     }
 
-    /** To the router of this machine, wherever DNS leads. */
+    /** Creates a request to the router on this machine, regardless of DNS. */
     public static PublicRequest local(SSLContext tls, URI url) {
         return new PublicRequest(tls, url, _ -> InetAddress.getLoopbackAddress());
     }
@@ -62,7 +62,10 @@ public final class PublicRequest {
         this.names = names;
     }
 
-    /** Sends it; {@link UnknownHostException} for a name that is in no DNS, {@link IOException} when nobody answers in HTTP. */
+    /**
+     * Sends the request. Throws {@link UnknownHostException} if the name does not resolve, and {@link IOException} if
+     * there is no HTTP response.
+     */
     public PublicAnswer send() throws IOException {
         int port = url.getPort() < 0 ? HTTPS_PORT : url.getPort();
         try (Socket plain = new Socket()) {
@@ -95,7 +98,7 @@ public final class PublicRequest {
                 + "\r\nAccept: application/json\r\nUser-Agent: statemesh\r\nConnection: close\r\n\r\n";
     }
 
-    /** Reads on until it is clear who answered: an application may never end its body. */
+    /** Reads only until it is clear who responded, because an application's body may never end. */
     private static String start(InputStream in) throws IOException {
         StringBuilder text = new StringBuilder();
         byte[] chunk = new byte[CHUNK_BYTES];

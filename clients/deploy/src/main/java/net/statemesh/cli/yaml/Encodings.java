@@ -10,13 +10,13 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Text out of files that people wrote: what an editor's byte order mark says, else UTF-8. No letter ever becomes another one. */
+/** Decodes user files as UTF-8 or UTF-16. Invalid bytes are an error and are never replaced. */
 public final class Encodings {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private Encodings() {}
 
-    /** The text without a byte order mark; an error that names the line and its byte where it is in no encoding of Unicode. */
+    /** Returns the text without a byte order mark, or throws with the line and value of the first invalid byte. */
     public static String text(byte[] bytes) throws CharConversionException {
         Charset charset = charset(bytes);
         CharsetDecoder decoder = charset.newDecoder();
@@ -33,7 +33,10 @@ public final class Encodings {
         return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
     }
 
-    /** YAML 1.2.2, 5.2: the first character is a byte order mark or of ASCII, so that zeros tell where its bytes are. */
+    /**
+     * Detects the encoding from the byte order mark, or from the zero byte of an initial ASCII character (YAML 1.2.2,
+     * 5.2).
+     */
     private static Charset charset(byte[] bytes) {
         if (bytes.length < 2) {
             return StandardCharsets.UTF_8;

@@ -12,8 +12,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * What plain words stand for in YAML 1.1: {@code on}, {@code ~}, {@code 010}, {@code 1_0}. Two kinds stay texts, as kubectl has them:
- * dates, and numbers to the base of 60 such as {@code 12:30}. So do {@code y} and {@code n}, which kubectl alone reads as booleans.
+ * Resolves plain YAML 1.1 scalars such as {@code on}, {@code ~}, {@code 010} and {@code 1_0}. As in kubectl, dates and
+ * base-60 numbers such as {@code 12:30} stay strings. So do {@code y} and {@code n}, although kubectl reads them as
+ * booleans.
  */
 final class Scalars extends SafeConstructor {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -24,7 +25,7 @@ final class Scalars extends SafeConstructor {
         super(options);
     }
 
-    /** Puts in place what {@code <<} stands for. */
+    /** Expands {@code <<} merge keys in place. */
     void merge(MappingNode mapping) {
         if (mapping.isMerged()) {
             flattenMapping(mapping);
@@ -47,7 +48,7 @@ final class Scalars extends SafeConstructor {
             case Double decimal when decimal.isInfinite() || decimal.isNaN() -> NODES.textNode(text);
             case Double decimal
             when decimal == Math.rint(decimal) && Math.abs(decimal) < Long.MAX_VALUE ->
-                NODES.numberNode(decimal.longValue()); // 1e3 and 2.0 are whole
+                NODES.numberNode(decimal.longValue()); // 1e3 and 2.0 are integers.
             case Double decimal -> NODES.numberNode(decimal);
             case Number integer -> whole(new BigInteger(integer.toString()));
             case Object other -> NODES.textNode(text);

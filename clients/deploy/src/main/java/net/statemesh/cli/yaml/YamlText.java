@@ -13,14 +13,14 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Trees as YAML that kubectl reads back as they are. */
+/** Writes JSON trees as YAML that kubectl reads back unchanged. */
 public final class YamlText {
-    /** What kubectl takes for booleans and numbers beside the library's YAML 1.1: texts like these need quotes. */
+    /** Strings that need quotes because kubectl, unlike the library, would read them as booleans or numbers. */
     private static final Pattern NO_TEXT = Pattern.compile("[yYnN]|0o[0-7]+|[-+]?[0-9][0-9_]*");
 
     private YamlText() {}
 
-    /** Without a line break at its end. */
+    /** Returns the YAML without a trailing line break. */
     public static String of(JsonNode document) {
         DumperOptions options = new DumperOptions();
         options.setDefaultFlowStyle(FlowStyle.BLOCK);

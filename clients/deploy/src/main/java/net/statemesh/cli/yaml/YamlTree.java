@@ -26,10 +26,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * One document of a YAML text (of which JSON is a part) as a tree that remembers lines.
+ * One YAML or JSON document as a tree with line numbers.
  *
- * @param value the document
- * @param lines path ({@code spec.containers[0].image}) to line, counted from 1
+ * @param lines maps a path such as {@code spec.containers[0].image} to its line, counted from 1
  */
 public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     public static final int MAX_CHARS = 1 << 20;
@@ -39,12 +38,12 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     private static final int MAX_ALIASES = 50;
     private static final int MAX_NODES = 200_000;
 
-    /** Of all values with their paths, relative to the text. */
+    /** Limits the size of all values and their paths, as a multiple of the text's size. */
     private static final long MAX_GROWTH = 32;
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** All documents that are not empty. {@code source} names the text in errors. */
+    /** Parses all non-empty documents. {@code source} names the text in errors. */
     public static List<YamlTree> parse(String text, String source) {
         if (text.length() > MAX_CHARS) {
             throw new StateMeshException(
@@ -56,7 +55,7 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
         return parseAnySize(text, source);
     }
 
-    /** The same for callers that have a limit of their own. */
+    /** Like {@link #parse}, for callers that enforce their own size limit. */
     public static List<YamlTree> parseAnySize(String text, String source) {
         Scalars scalars = new Scalars(new LoaderOptions());
         ExpansionLimit limit = new ExpansionLimit(MAX_CHARS + MAX_GROWTH * text.length());
@@ -69,12 +68,17 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
                 .toList();
     }
 
-    /** The documents as they are written, for formats that read words and tags in their own way. Who follows aliases bounds them. */
+    /**
+     * Returns the raw nodes, for formats with their own scalar and tag rules. The caller must limit alias expansion.
+     */
     public static List<Node> nodes(String text, String source) {
         return documents(text, source, Integer.MAX_VALUE, node -> node);
     }
 
-    /** One text at a time, because the parser can need a hundred times its size, and a server reads those of many users. */
+    /**
+     * Parses one text at a time, because the parser can need a hundred times its size, and a server parses for many
+     * users.
+     */
     private static synchronized <T> List<T> documents(
             String text, String source, int maxAliases, Function<Node, T> reader) {
         LoaderOptions options = new LoaderOptions();
@@ -94,7 +98,7 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
         }
     }
 
-    /** Line of a path, or of the nearest parent that has one. */
+    /** Returns the line of a path, or of its nearest ancestor that has one. */
     public int lineOf(String path) {
         String at = path;
         while (!lines.containsKey(at) && !at.isEmpty()) {
@@ -103,7 +107,7 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
         return lines.getOrDefault(at, 1);
     }
 
-    /** An item of a list at the top, as a document of its own. */
+    /** Returns an item of a top-level list as a separate document. */
     public YamlTree item(String list, int index) {
         String prefix = list + "[" + index + "]";
         Map<String, Integer> own = new HashMap<>(Map.of("", lineOf(prefix)));
@@ -115,12 +119,15 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
         return new YamlTree(value.path(list).path(index), own);
     }
 
-    /** A word on blanks that look like others, as text from web pages has them; the parser may stumble one line later. */
+    /**
+     * Returns a hint about a no-break space, which text copied from web pages often has. The parser may fail one line
+     * later.
+     */
     private static String blank(String text, int line) {
         List<String> lines = text.lines().limit(line).toList();
         for (int i = lines.size(); i > Math.max(0, lines.size() - 2); i--) {
             if (lines.get(i - 1).indexOf(NO_BREAK_SPACE) >= 0) {
-                return " (line " + i + " has a no-break space, U+00A0: type a common one)";
+                return " (line " + i + " has a no-break space, U+00A0: replace it with a normal space)";
             }
         }
         return "";
@@ -139,7 +146,7 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
                 cause);
     }
 
-    /** Makes the tree of one document. */
+    /** Builds the tree of one document. */
     private record Reader(String source, Scalars scalars, Map<String, Integer> lines, ExpansionLimit limit) {
         JsonNode tree(Node node, String path, int depth) {
             limit.count(

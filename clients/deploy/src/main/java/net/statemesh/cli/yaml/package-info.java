@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** YAML as kubectl reads and writes it (version 1.1), in whatever encoding an editor saved it. */
+/** Reads and writes YAML 1.1 as kubectl does, and reads both UTF-8 and UTF-16. */
 @NullMarked
 package net.statemesh.cli.yaml;
 

@@ -105,7 +105,7 @@ class KubeconfigTest {
     @Test
     void whoeverAsksForAnotherIsNotTakenForHimself() {
         assertThatThrownBy(() -> read("", "token: a, as: bob"))
-                .hasMessageContaining("has the field 'as', which statemesh does not know");
+                .hasMessageContaining("has the field 'as', which statemesh does not support");
     }
 
     @Test

@@ -22,7 +22,7 @@ class ComposeProjectTest {
                 .containsExactly("a", "b c", "d\\e", "f g", "", "h\"\n", "$(i j)", "*");
         ProjectFolder chained = ProjectFolder.ofWeb("command: migrate 2>log && serve");
         assertThat(web(chained).get("command").texts()).containsExactly("migrate");
-        assertThat(chained.notes()).singleElement().asString().contains("no shell reads it");
+        assertThat(chained.notes()).singleElement().asString().contains("it is not run by a shell");
         assertThat(ProjectFolder.ofWeb("command: echo 'open").stops())
                 .singleElement()
                 .asString()

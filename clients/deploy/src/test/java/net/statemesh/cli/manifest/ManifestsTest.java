@@ -207,7 +207,7 @@ class ManifestsTest {
     void blanksOfWebPagesAreNamed() {
         assertThat(failure(GOOD.replace("kind: ", "kind:\u00a0")).sentence())
                 .contains("is not YAML")
-                .endsWith("(line 2 has a no-break space, U+00A0: type a common one).");
+                .endsWith("(line 2 has a no-break space, U+00A0: replace it with a normal space).");
     }
 
     private static String value(List<ObjectNode> read) {

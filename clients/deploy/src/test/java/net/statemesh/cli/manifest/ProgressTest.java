@@ -40,7 +40,7 @@ class ProgressTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            state: {waiting: {reason: ErrImagePull, message: no tag}}                       | ImagePullFailed | waits: ErrImagePull: no tag
+            state: {waiting: {reason: ErrImagePull, message: no tag}}                       | ImagePullFailed | is waiting: ErrImagePull: no tag
             state: {waiting: {reason: CreateContainerConfigError, message: no secret}}      | ''              | no secret
             restartCount: 1, lastState: {terminated: {exitCode: 3}}                         | ''              | exit code 3
             restartCount: 3, lastState: {terminated: {exitCode: 3}}                         | CrashLooping    | exit code 3

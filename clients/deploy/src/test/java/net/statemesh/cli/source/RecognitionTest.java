@@ -99,7 +99,7 @@ class RecognitionTest {
     void whatADockerfileCannotHeedIsRefused() {
         Project project = Project.of("Dockerfile", "");
         project.start = "run";
-        assertThatThrownBy(project::plan).hasMessageContaining("do not go with 'Dockerfile'");
+        assertThatThrownBy(project::plan).hasMessageContaining("cannot be used with 'Dockerfile'");
     }
 
     /** dokku/dokku#6490 (CRLF), awsdocs/aws-elastic-beanstalk-developer-guide#104 (BOM), heroku/cli#3636 (comments). */

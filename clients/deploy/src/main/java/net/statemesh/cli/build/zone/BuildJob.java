@@ -140,7 +140,7 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
             }
             String trouble = pod.flatMap(PodTrouble::of).map(PodTrouble::words).orElse(reported);
             if (!trouble.equals(reported)) {
-                listener.progress("  the build waits: " + trouble);
+                listener.progress("  the build is waiting: " + trouble);
                 reported = trouble;
             }
             LockSupport.parkNanos(PAUSE.toNanos());

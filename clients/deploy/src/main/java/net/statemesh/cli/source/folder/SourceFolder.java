@@ -23,18 +23,18 @@ import net.statemesh.cli.source.SourceFiles;
 import net.statemesh.images.ImageErrors;
 import org.jspecify.annotations.Nullable;
 
-/** A project's folder. Nothing outside it is read through a link. */
+/** A project's folder on disk. Symbolic links that leave it are never followed. */
 public final class SourceFolder {
     private static final int MAX_FILES = 100_000;
     private static final long MAX_BYTES = 10L << 30;
     private static final int MAX_DEPTH = 64;
-    /** Of a file that is looked into; what says what a project is, stands at its start. */
+    /** How much of a file is read for detection. The relevant part is at its start. */
     private static final int MAX_READ_BYTES = 1 << 20;
 
-    /** Left out whatever ignore files say. */
+    /** Excluded regardless of ignore files. */
     private static final IgnoreRules NEVER =
             IgnoreRules.NONE.andGit("", ".git\n.hg\n.svn\n.env\n".getBytes(StandardCharsets.UTF_8));
-    /** Left out unless an ignore file takes it back: secrets, and what was installed for another machine. */
+    /** Secrets and locally installed files, which are excluded unless an ignore file negates the pattern. */
     private static final String USUALLY =
             ".env.*\n.envrc\nnode_modules\n.venv\n/venv\n__pycache__\n/target\n/.gradle\n";
 
@@ -52,7 +52,7 @@ public final class SourceFolder {
         SELECTION
     }
 
-    /** @param committed whether all in it comes from a commit, so that .gitignore has had its say */
+    /** Opens a folder. {@code committed} says that it is a checkout of a commit, to which .gitignore does not apply. */
     public SourceFolder(Path path, boolean committed) {
         this(path, committed ? Origin.COMMIT : Origin.WORKING_COPY);
     }
@@ -74,7 +74,7 @@ public final class SourceFolder {
         this.selected = origin == Origin.SELECTION;
     }
 
-    /** All files at its top. */
+    /** Returns all files in the folder's root. */
     public SourceFiles top() {
         SortedSet<String> names = new TreeSet<>();
         entries(folder).stream()
@@ -125,7 +125,10 @@ public final class SourceFolder {
         return new SourceFiles(paths, path -> paths.contains(path) ? read(path) : Optional.empty());
     }
 
-    /** Copies {@link #kept} with modes that are the same whoever has checked it out. Links stay links. */
+    /**
+     * Copies {@link #kept} with normalized modes, so that every checkout gives the same result. Links are copied as
+     * links.
+     */
     public void copyTo(Path target) throws IOException {
         for (String path : kept().paths()) {
             Path from = folder.resolve(path);
@@ -188,7 +191,10 @@ public final class SourceFolder {
                 cause);
     }
 
-    /** Patterns of git see paths from the top of the repository, whose ignore files count for its subfolders, too. */
+    /**
+     * Collects the files that no ignore rule excludes. Git patterns apply from the repository's root, which may be
+     * above the folder.
+     */
     private final class Walk {
         private final Path repository = committed ? folder : repositoryOf(folder);
         private final IgnoreRules docker = read(".containerignore")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A project's folder on this machine: what is read of it, and what a build gets to see. */
+/** Reads a local project folder and selects the files that a build receives. */
 @NullMarked
 package net.statemesh.cli.source.folder;
 

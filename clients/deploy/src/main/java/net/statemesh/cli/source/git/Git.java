@@ -16,13 +16,13 @@ import net.statemesh.machine.SystemProgram;
 /**
  * Runs git in a folder.
  *
- * @param variables beside those of this process
- * @param mask takes secrets out of what git says
+ * @param variables additional environment variables
+ * @param mask removes secrets from git's error output
  */
 record Git(Path folder, Map<String, String> variables, UnaryOperator<String> mask) {
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final int LAST_LINES = 10;
-    /** A hook has them, and they would lead git to the repository of the hook. */
+    /** Inside a git hook, these variables would point git to the hook's repository. */
     private static final List<String> OF_ANOTHER_REPOSITORY = List.of(
             "GIT_DIR",
             "GIT_WORK_TREE",
@@ -36,7 +36,7 @@ record Git(Path folder, Map<String, String> variables, UnaryOperator<String> mas
         this(folder, Map.of(), UnaryOperator.identity());
     }
 
-    /** Gives its output, or fails with {@code sentence} and git's last lines. */
+    /** Returns git's output, or throws with {@code sentence} and its last error lines. */
     String run(String sentence, List<String> next, String... arguments) {
         SystemProgram.Result result = attempt(arguments);
         if (!result.succeeded()) {

@@ -12,13 +12,13 @@ import net.statemesh.cli.CliErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code URL[#REF][:FOLDER]}, as Docker has it, with what is secret in it set apart.
+ * A git source in Docker's form {@code URL[#REF][:FOLDER]}, with its credentials split off.
  *
- * @param url without user and password where it is one of HTTP
- * @param ref branch, tag or commit; empty: the default branch
- * @param folder inside the repository; empty: its top
- * @param user empty where there is none; may be a token
- * @param password empty where there is none
+ * @param url without user and password, if it is an HTTP URL
+ * @param ref a branch, tag or commit, or empty for the default branch
+ * @param folder a folder in the repository, or empty for its root
+ * @param user a user name or token, or empty
+ * @param password a password, or empty
  */
 public record GitAddress(String url, String ref, String folder, String user, String password) {
     private static final Pattern HTTP = Pattern.compile(
@@ -27,7 +27,7 @@ public record GitAddress(String url, String ref, String folder, String user, Str
             "(?:ssh|git|file)://(?:[\\w.-]+@)?(?!-)[^@?]+|(?:[\\w.][\\w.-]*@)?\\w[\\w.-]*:(?!//|:)[^@?]+|[^:@-][^:]*|\\.{0,2}/.*");
     private static final Pattern FRAGMENT = Pattern.compile("((?:\\w[^\\s:~^?*\\[\\\\]*)?)(?::(.*))?");
 
-    /** Its errors never quote the text, as nobody knows which part of a malformed address is the password. */
+    /** Parses an address. Errors never quote it, because any part of a malformed address could be the password. */
     public static GitAddress parse(String text) {
         String[] parts = text.split("#", 2);
         Matcher fragment = FRAGMENT.matcher(parts.length == 2 ? parts[1] : "");
@@ -48,18 +48,18 @@ public record GitAddress(String url, String ref, String folder, String user, Str
                 : new GitAddress(parts[0], fragment.group(1), folder, "", "");
     }
 
-    /** That of the subfolder, else that of the repository. */
+    /** Returns the name of the subfolder, or else of the repository. */
     public String name() {
         String path = folder.matches("[./]*") ? url.replaceFirst("/?(\\.git)?/*$", "") : folder.replaceFirst("/+$", "");
         return path.replaceFirst(".*[/:]", "");
     }
 
-    /** Scheme and host, of an address of HTTP. */
+    /** Returns the scheme and host of an HTTP URL. */
     String server() {
         return url.replaceFirst("(?<=[^:/])/.*", "");
     }
 
-    /** {@code text} without what may be secret here: a user without a password is a token, as a rule. */
+    /** Masks the secret in {@code text}. A user without a password is usually a token. */
     String masked(String text) {
         String secret = password.isEmpty() || password.equals("x-oauth-basic") ? user : password;
         return secret.isEmpty() ? text : text.replace(secret, "***");

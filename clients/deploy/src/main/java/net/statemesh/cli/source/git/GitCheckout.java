@@ -11,16 +11,16 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.SourceErrors;
 
 /**
- * The files of one commit, with those of its submodules.
+ * The files of one commit, including its submodules.
  *
- * @param folder the one that the address names
+ * @param folder the folder that the address selects
  */
 public record GitCheckout(Path folder, String commit) {
-    /** Answers git's question for credentials out of the environment, so that they are in no argument list and no file. */
-    private static final String ANSWER =
+    /** A credential helper that reads the environment, so that credentials appear in no argument list or file. */
+    private static final String CREDENTIAL_HELPER =
             "!f() { [ \"$1\" != get ] || printf 'username=%s\\npassword=%s\\n' \"$STATEMESH_GIT_USER\" \"$STATEMESH_GIT_PASSWORD\"; }; f";
 
-    /** Whether this machine has a git that runs. */
+    /** Whether git is installed and runs. */
     public static boolean isPossible() {
         try {
             return new Git(Path.of(".")).attempt("--version").succeeded();
@@ -29,13 +29,13 @@ public record GitCheckout(Path folder, String commit) {
         }
     }
 
-    /** Into {@code work}, an empty folder that the caller removes. */
+    /** Checks out an address into {@code work}, an empty folder that the caller removes. */
     public static GitCheckout fetch(GitAddress address, Path work) throws IOException {
         Path files = Files.createDirectory(work.resolve("files"));
         Git git = new Git(files, variables(address), address::masked);
         String failed = "'" + address + "' cannot be fetched.";
         List<String> next = List.of(
-                "check the address, the branch, tag or commit after #, and that git may read it without asking");
+                "check the address, the branch, tag or commit after #, and that git can read it without a prompt");
         git.run(failed, next, "init", "--quiet", "--template=");
         git.run(
                 failed,
@@ -50,7 +50,7 @@ public record GitCheckout(Path folder, String commit) {
         String ref = address.ref().isEmpty() ? "HEAD" : address.ref();
         String wanted = "FETCH_HEAD";
         if (!git.attempt("fetch", "--quiet", "--depth=1", "origin", ref).succeeded()) {
-            // plain web servers give no part of a history, and no server finds a commit by the start of its name
+            // Dumb HTTP servers do not support shallow fetches, and no server resolves an abbreviated commit.
             boolean commit = ref.matches("\\p{XDigit}{4,64}");
             git.run(failed, next, "fetch", "--quiet", "origin", commit ? "+refs/*:refs/all/*" : ref);
             wanted = commit ? ref : wanted;
@@ -60,7 +60,7 @@ public record GitCheckout(Path folder, String commit) {
         if (Files.exists(files.resolve(".gitmodules"))) {
             git.run("A submodule of " + failed, next, "submodule", "--quiet", "update", "--init", "--recursive");
         }
-        // differs from one fetch to the next, and `COPY . .` would take it
+        // .git differs between fetches, and `COPY . .` would include it.
         Files.move(files.resolve(".git"), work.resolve("git"));
         return new GitCheckout(subfolder(address, files), commit);
     }
@@ -85,12 +85,13 @@ public record GitCheckout(Path folder, String commit) {
         variables.put("STATEMESH_GIT_USER", address.user());
         variables.put("STATEMESH_GIT_PASSWORD", address.password());
         String server = "credential." + address.server();
-        // with a password the person's own programs are set aside, as they would store it; without one they may know it
+        // With a password, disable the user's credential helpers, which would store it. Without one, they may supply
+        // it.
         List<List<String>> settings = List.of(
                 address.password().isEmpty()
                         ? List.of(server + ".username", address.user())
                         : List.of(server + ".helper", ""),
-                List.of(server + ".helper", ANSWER));
+                List.of(server + ".helper", CREDENTIAL_HELPER));
         String inherited = System.getenv().getOrDefault("GIT_CONFIG_COUNT", "");
         int count = inherited.matches("\\d{1,4}") ? Integer.parseInt(inherited) : 0;
         for (List<String> setting : settings) {

@@ -17,11 +17,11 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.SystemProgram;
 
 /**
- * A git remote that deploys what is pushed to it: a bare repository inside the project's own, whose hook lets a branch move only once
- * its commit serves. No server is in between, so the build runs on this machine, with the rights of whoever pushes.
+ * A git remote that deploys what is pushed to it. It is a bare repository inside the project's own, whose hook accepts
+ * a push only after the commit is deployed. There is no server: the hook runs on this machine, as the user who pushes.
  */
 public final class PushRemote {
-    /** Not pre-receive: only now can another git read the commit. */
+    /** An update hook, because other git processes cannot yet read the commit during pre-receive. */
     private static final String HOOK = """
             #!/bin/sh
             # Written by `statemesh apps remote`; run that again to change it.
@@ -42,16 +42,16 @@ public final class PushRemote {
     private final Git git;
     private final Path folder;
 
-    /** @param folder inside a repository; this part of each commit is deployed */
+    /** Creates a remote that deploys {@code folder}, which must be inside a repository. */
     public PushRemote(Path folder) {
         this.git = new Git(folder);
         this.folder = folder;
     }
 
     /**
-     * Adds the remote, or changes what the one of that name deploys.
+     * Adds the remote, or updates an existing one.
      *
-     * @param deploy the command that deploys, to which {@code --git} is added
+     * @param deploy the deploy command, to which {@code --git} is appended
      */
     public void add(String name, List<String> deploy) throws IOException {
         List<String> outside = List.of("run it inside a git repository");
@@ -63,20 +63,20 @@ public final class PushRemote {
         if (before.succeeded() && !before.output().strip().endsWith("/statemesh/" + name + ".git")) {
             throw new StateMeshException(
                     SourceErrors.GIT,
-                    "The repository has a remote '" + name + "' that leads elsewhere.",
+                    "The repository has a remote '" + name + "' that points elsewhere.",
                     List.of(),
                     List.of("--remote NAME", "git remote remove " + name));
         }
         git.run(FAILED, List.of(), "init", "--quiet", "--bare", "--template=", bare.toString());
         Path hooks = Files.createDirectories(bare.resolve("hooks"));
-        // a folder of hooks for all of a person's repositories would let pushes pass undeployed
+        // A global hooks folder would let pushes through without a deploy.
         git.run(FAILED, List.of(), "--git-dir=" + bare, "config", "core.hooksPath", "hooks");
         git.run(FAILED, List.of(), "--git-dir=" + bare, "config", "receive.shallowUpdate", "true");
         Map<String, String> words = Map.of(
                 "@HERE@", Shell.quoted(folder.toRealPath().toString()),
                 "@REMOTE@",
                         Shell.quoted(
-                                "./" + folder.toRealPath().relativize(bare)), // a # further up would begin the commit
+                                "./" + folder.toRealPath().relativize(bare)), // Relative, because a # in a parent folder would start the ref.
                 "@COMMAND@", deploy.stream().map(Shell::quoted).collect(Collectors.joining(" ")),
                 "@FOLDER@", Shell.quoted(subfolder));
         String hook = Pattern.compile("@[A-Z]+@")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Sources that come from git: by an address, or by a push. */
+/** Sources from git, fetched by URL or pushed to a local remote. */
 @NullMarked
 package net.statemesh.cli.source.git;
 

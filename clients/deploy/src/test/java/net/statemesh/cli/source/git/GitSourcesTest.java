@@ -136,7 +136,7 @@ class GitSourcesTest {
         Repository shop = Repository.in(top.resolve("shop"));
         shop.git("remote", "add", "origin", "../other");
         assertThatThrownBy(() -> new PushRemote(shop.folder()).add("origin", List.of("true")))
-                .hasMessageContaining("leads elsewhere");
+                .hasMessageContaining("points elsewhere");
         assertThat(shop.git("remote", "get-url", "origin")).isEqualTo("../other");
     }
 
