@@ -7,19 +7,19 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
- * A command by name, made only when it is typed: reading the annotations of all of them, which a list of commands does not need, takes
- * longer than most commands do.
+ * A named command that is instantiated only when it is typed. Reading the annotations of all commands would take longer
+ * than most commands run.
  */
 public sealed interface CommandEntry {
     String name();
 
-    /** One line for lists of commands and on top of the command's own help. */
+    /** Returns the line that appears in command lists and at the top of the command's help. */
     String summary();
 
     /**
-     * A command that does something; its class carries picocli's annotations and it returns the exit code.
+     * An executable command. Its class has picocli's annotations, and it returns the exit code.
      *
-     * @param shortForm of a verb in a group, and not listed
+     * @param shortForm whether it is an unlisted alias of a verb in a group
      */
     record Leaf(String name, String summary, Function<Session, Callable<Integer>> make, boolean shortForm)
             implements CommandEntry {
@@ -29,7 +29,7 @@ public sealed interface CommandEntry {
     }
 
     /**
-     * A noun with its verbs, or with nouns below it.
+     * A noun with its verbs or nested nouns.
      *
      * @param alone the command that the noun runs without a verb
      */

@@ -27,12 +27,12 @@ public final class Commands {
 
     private Commands() {}
 
-    /** All commands of this module, for help and completion. */
+    /** Returns all commands of this module, for help and completion. */
     public static CommandLine root() {
         return root(Environment.ofProcess(), List.of());
     }
 
-    /** All commands of this module and {@code more}, by name and summary only. */
+    /** Returns all commands of this module and {@code more}, with only their names and summaries. */
     public static CommandLine root(Environment environment, List<CommandEntry> more) {
         return tree(environment, Menu.with(more), UnaryOperator.identity(), List.of());
     }
@@ -43,15 +43,19 @@ public final class Commands {
     }
 
     /**
-     * Runs one command line and returns its exit code: 0 ok, 1 user, 2 platform, 3 timeout, 4 not authorised.
+     * Runs one command line and returns its exit code: 0 success, 1 user error, 2 platform error, 3 timeout, 4 not
+     * authorised.
      *
-     * @param more commands of other modules
+     * @param more the commands of other modules
      */
     public static int run(Environment environment, List<CommandEntry> more, String... arguments) {
         return run(environment, more, UnaryOperator.identity(), arguments);
     }
 
-    /** The same; {@code advice} rewrites what errors say to try next, for example to {@code sudo ./statemesh up}. */
+    /**
+     * Runs one command line. {@code advice} rewrites the next steps of errors, for example to {@code sudo ./statemesh
+     * up}.
+     */
     public static int run(
             Environment environment, List<CommandEntry> more, UnaryOperator<String> advice, String... arguments) {
         List<String> words = Arrays.asList(arguments);
@@ -79,11 +83,11 @@ public final class Commands {
                     .of(words)
                     .forEach(environment.out()::println);
         } catch (StateMeshException e) {
-            environment.err().print(ErrorPage.text(e, false)); // completion scripts throw it away
+            environment.err().print(ErrorPage.text(e, false)); // Completion scripts discard this.
         }
     }
 
-    /** Commands that {@code words} name are whole; the others only have a name and a summary. */
+    /** Builds the command tree. Only the commands that {@code words} name are instantiated. */
     private static CommandLine tree(
             Environment environment, List<CommandEntry> entries, UnaryOperator<String> advice, List<String> words) {
         Root root = new Root();
@@ -105,7 +109,7 @@ public final class Commands {
                     ? ShowConfig.print(session, parsed)
                     : new CommandLine.RunLast().execute(parsed);
         });
-        line.setExpandAtFiles(false); // arguments of exec and values of variables arrive as they were typed
+        line.setExpandAtFiles(false); // Exec arguments and variable values must arrive as typed.
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setUsageHelpWidth(WIDTH);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
@@ -113,7 +117,7 @@ public final class Commands {
         return line;
     }
 
-    /** With {@code --help} the parser lets them pass, and the help would be that of another command. */
+    /** Rejects unmatched words. With {@code --help}, picocli accepts them and would print another command's help. */
     private static void refuseUnknownWords(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
@@ -161,7 +165,7 @@ public final class Commands {
         return line;
     }
 
-    /** The word {@code statemesh} alone. */
+    /** The top-level command. */
     @Command(
             name = "statemesh",
             description = "Deploy applications to a StateMesh zone, and operate its nodes and its chain.",

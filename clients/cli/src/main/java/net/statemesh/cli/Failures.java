@@ -16,14 +16,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Turns whatever a command threw into an error page and an exit code. */
+/** Converts a command's exception into an error page and an exit code. */
 final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final Pattern FOR_PROGRAMS = Pattern.compile(" (-o ?|--output[ =])json ");
 
     private final Session session;
     private final UnaryOperator<String> advice;
 
-    /** {@code advice} puts what to try next into the words that this machine understands. */
+    /** Creates a handler. {@code advice} adapts each next step to this machine. */
     Failures(Session session, UnaryOperator<String> advice) {
         this.session = session;
         this.advice = advice;
@@ -38,7 +38,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
         if (!line.getSubcommands().isEmpty()
                 && !(line.getCommand() instanceof Callable)
                 && !(problem instanceof UnmatchedArgumentException)) {
-            line.usage(session.environment().err()); // a noun without a verb
+            line.usage(session.environment().err()); // The noun has no verb.
             return CliErrors.USAGE.kind().exitCode();
         }
         List<String> next = new ArrayList<>();
@@ -92,11 +92,11 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
                 .lines()
                 .findFirst()
                 .orElse("wrong usage")
-                .replaceAll("(?<=://)\\S*@", "***@"); // a stray address may have a password in it
+                .replaceAll("(?<=://)\\S*@", "***@"); // A stray URL may contain a password.
         return message.endsWith(".") ? message : message + ".";
     }
 
-    /** Where the command line could not be parsed. */
+    /** Detects {@code -o json} in a command line that could not be parsed. */
     private static boolean wantsJson(String[] arguments) {
         String all = " " + String.join(" ", arguments) + " ";
         return FOR_PROGRAMS.matcher(all).find();

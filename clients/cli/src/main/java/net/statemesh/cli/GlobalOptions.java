@@ -35,7 +35,7 @@ public final class GlobalOptions {
         return showConfig;
     }
 
-    /** As given on the command line; {@link ZoneContext} also knows environment and file. */
+    /** Returns only the flag's value. {@link ZoneContext} also considers the environment and the configuration file. */
     public @Nullable Path data() {
         return data;
     }

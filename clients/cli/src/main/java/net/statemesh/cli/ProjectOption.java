@@ -15,7 +15,6 @@ public final class ProjectOption {
             description = "Project (default: STATEMESH_PROJECT, then the current project, then 'default').")
     private @Nullable String project;
 
-    /** The project that the command works in. */
     public String name(Session session) {
         String name = project == null ? session.context().project().value() : project;
         if (!Hostnames.isDnsLabel(name)) {

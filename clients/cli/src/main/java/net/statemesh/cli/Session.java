@@ -8,7 +8,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.url.FirstAnswer;
 import org.jspecify.annotations.Nullable;
 
-/** What one run of a command has at hand. */
+/** The environment, options and zone access of one command invocation. */
 public final class Session {
     private final Environment environment;
     private final GlobalOptions options;
@@ -44,7 +44,6 @@ public final class Session {
         return new Session(environment, changed);
     }
 
-    /** Results on standard output, progress on standard error. */
     public Console console() {
         return new Console(
                 environment.out(),
@@ -54,12 +53,12 @@ public final class Session {
                 environment.redrawsProgress());
     }
 
-    /** The zone's API; close it. */
+    /** Opens a client for the zone's API. The caller must close it. */
     public ApiClient api() {
         return new ApiClient(context().identity());
     }
 
-    /** Asks applications for answers as customers do; trusts the zone's public CA where the zone's folder has it. */
+    /** Returns the check for application URLs. It trusts the zone's public CA if the credentials include it. */
     public FirstAnswer firstAnswer() {
         return FirstAnswer.of(context().publicAuthority(), () -> {
             try (ApiClient api = api()) {
@@ -70,7 +69,6 @@ public final class Session {
         });
     }
 
-    /** Zone and project of this run, and where each value came from. */
     public ZoneContext context() {
         return ZoneContext.resolve(environment, options.data());
     }

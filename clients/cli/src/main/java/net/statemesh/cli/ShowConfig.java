@@ -8,7 +8,7 @@ import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.output.Table;
 import picocli.CommandLine.ParseResult;
 
-/** {@code --show-config}: every setting, its value, and where it comes from. */
+/** Implements {@code --show-config}, which prints every setting with its value and source. */
 final class ShowConfig {
     private ShowConfig() {}
 

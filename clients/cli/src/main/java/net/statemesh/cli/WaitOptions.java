@@ -32,7 +32,7 @@ public final class WaitOptions {
         return timeout;
     }
 
-    /** Reads {@code 90}, {@code 90s}, {@code 5m}, {@code 1h}. */
+    /** Parses a duration such as {@code 90s}, {@code 5m} or {@code 1h}. A bare number means seconds. */
     public static final class Converter implements ITypeConverter<Duration> {
         private static final Pattern SHAPE = Pattern.compile("(\\d{1,6})(ms|s|m|h|d|)");
 

@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
  * ~/.statemesh/config.json}, which has the fields {@code current} (a zone folder), {@code login} (the folder of a login) and {@code project}.
  */
 public final class ZoneContext {
-    /** Environment variable with the zone's folder. */
     public static final String DATA_VARIABLE = "STATEMESH_DATA";
-    /** Environment variable with the project's name. */
     public static final String PROJECT_VARIABLE = "STATEMESH_PROJECT";
 
     /** The file in a login's folder that names the project to use when none is selected. */
@@ -42,9 +40,9 @@ public final class ZoneContext {
     private final @Nullable Path login;
 
     /**
-     * A value and where it came from.
+     * A value and its origin.
      *
-     * @param source for people: {@code --data}, {@code STATEMESH_DATA}, a file or {@code default}
+     * @param source a display text: a flag, a variable, a file or {@code default}
      */
     public record Setting(String value, String source) {}
 
@@ -100,12 +98,12 @@ public final class ZoneContext {
         }
     }
 
-    /** Where contexts are kept below a home folder. */
+    /** Returns the path of the configuration file. */
     public static Path fileIn(Path home) {
         return home.resolve(".statemesh").resolve("config.json");
     }
 
-    /** Folder of the zone, if one is chosen. */
+    /** Returns the zone folder, if one is selected. */
     public Optional<Setting> data() {
         return Optional.ofNullable(data);
     }
@@ -114,7 +112,7 @@ public final class ZoneContext {
         return project;
     }
 
-    /** Folder of the zone, or an error that says how to choose one. */
+    /** Returns the zone folder, or throws an error that says how to select one. */
     public Path zoneFolder() {
         if (data == null) {
             throw new StateMeshException(
@@ -140,7 +138,7 @@ public final class ZoneContext {
         return Optional.ofNullable(login);
     }
 
-    /** Who speaks to the zone's API: a deploy token goes before every folder but that of {@code --data}. */
+    /** Returns the API credentials. A deploy token takes precedence over every folder except that of {@code --data}. */
     Kubeconfig identity() {
         return token == null ? Kubeconfig.read(kubeconfig()) : token.identity(Instant.now());
     }
@@ -169,7 +167,7 @@ public final class ZoneContext {
         return file;
     }
 
-    /** Certificates of the CA that signs the router's, in PEM; empty: one that everybody trusts. */
+    /** Returns the zone's public CA as PEM, or empty if the routers use a publicly trusted CA. */
     public Optional<String> publicAuthority() {
         if (token != null) {
             return Optional.ofNullable(token.publicAuthority());
@@ -184,7 +182,7 @@ public final class ZoneContext {
         }
     }
 
-    /** Makes a zone the current one; the project goes back to the default. */
+    /** Makes a zone the current one, and clears the selected project and login. */
     public static void useZone(Path home, Path zoneFolder) {
         ObjectNode content = JSON.createObjectNode();
         content.put("current", zoneFolder.toAbsolutePath().normalize().toString());
@@ -198,7 +196,7 @@ public final class ZoneContext {
         write(file, content.put(LOGIN, folder.toString()).put("project", project));
     }
 
-    /** Ends the current login, if there is one, and returns its folder. */
+    /** Clears the current login, if there is one, and returns its folder. */
     public static Optional<Path> forgetLogin(Path home) {
         Path file = fileIn(home);
         if (!(read(file) instanceof ObjectNode content) || !content.hasNonNull(LOGIN)) {
@@ -209,7 +207,6 @@ public final class ZoneContext {
         return Optional.of(folder);
     }
 
-    /** Makes a project the current one. */
     public static void useProject(Path home, String project) {
         Path file = fileIn(home);
         ObjectNode content = read(file) instanceof ObjectNode object ? object : JSON.createObjectNode();
@@ -217,7 +214,7 @@ public final class ZoneContext {
         write(file, content);
     }
 
-    /** Forgets a zone that is gone; another current zone stays. */
+    /** Clears the current zone if it is this folder. */
     public static void forgetZone(Path home, Path zoneFolder) {
         Path file = fileIn(home);
         JsonNode content = read(file);

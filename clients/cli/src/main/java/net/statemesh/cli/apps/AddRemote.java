@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps remote}: makes {@code git push statemesh main} deploy. */
+/** {@code apps remote} adds a git remote, so that {@code git push statemesh main} deploys. */
 @Command(mixinStandardHelpOptions = true)
 public final class AddRemote implements Callable<Integer> {
     private final Session session;
@@ -61,8 +61,8 @@ public final class AddRemote implements Callable<Integer> {
         }
         List<String> arguments = new ArrayList<>(List.of(application, "--project", project.name(session)));
         arguments.addAll(flags);
-        requireDeployTakes(arguments);
-        // the zone of today, and not whichever is the current one when somebody pushes
+        validateDeployFlags(arguments);
+        // Pin the zone, because the current one may differ at the time of a push.
         Path zone = session.context().credentialsFolder();
         List<String> command = new ArrayList<>(List.of(program(), "apps", "deploy", "--data", zone.toString()));
         command.addAll(arguments);
@@ -79,8 +79,11 @@ public final class AddRemote implements Callable<Integer> {
         return 0;
     }
 
-    /** Now, and not at the first push. A push has to wait, as it must fail when the deploy does. */
-    private void requireDeployTakes(List<String> arguments) {
+    /**
+     * Validates the deploy flags now instead of at the first push. A push must wait, so that it fails when the deploy
+     * does.
+     */
+    private void validateDeployFlags(List<String> arguments) {
         String problem;
         try {
             CommandLine.ParseResult parsed = new CommandLine(new Deploy(session))
@@ -91,7 +94,7 @@ public final class AddRemote implements Callable<Integer> {
                     .filter(parsed::hasMatchedOption)
                     .findFirst()
                     .or(() -> Optional.of("--no-wait").filter(flags::contains))
-                    .map(flag -> flag + " does not go with a push")
+                    .map(flag -> flag + " cannot be used with a push")
                     .orElse("");
         } catch (CommandLine.ParameterException e) {
             problem = String.valueOf(e.getMessage());
@@ -99,13 +102,13 @@ public final class AddRemote implements Callable<Integer> {
         if (!problem.isEmpty()) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "Accepted after -- are flags of deploy.",
+                    "Only deploy flags are accepted after --.",
                     List.of(problem),
                     List.of("statemesh deploy --help", "--name NAME names the application"));
         }
     }
 
-    /** This one, as it was called. */
+    /** Returns the command with which the CLI was invoked. */
     private String program() {
         String called = session.environment().variables().getOrDefault("STATEMESH_COMMAND", "statemesh");
         return called.contains("/")

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Mixin: the application that a command is about. */
+/** Mixin for the application that a command acts on. */
 final class ApplicationName {
     @Parameters(
             index = "0",
@@ -17,7 +17,7 @@ final class ApplicationName {
             description = "Application name or ID, or a unique prefix of either.")
     private @Nullable String name;
 
-    /** As StateMesh's public command line has it. */
+    /** For compatibility with StateMesh's public CLI. */
     @Option(names = "--id", paramLabel = "ID", hidden = true)
     private @Nullable String id;
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What {@code apps scale} is told of autoscaling. What is not given stays as it is, but targets are given as a whole. */
+/**
+ * The autoscaling flags of {@code apps scale}. Omitted settings keep their values, but giving any target replaces all
+ * targets.
+ */
 final class AutoscaleFlags {
     @Option(
             names = "--min",
@@ -64,7 +67,7 @@ final class AutoscaleFlags {
             description = "With --min 0, the time without requests before scaling to zero (default: 5m).")
     private @Nullable Duration idle;
 
-    /** Reads {@code 70} and {@code 70%}. */
+    /** Parses {@code 70} and {@code 70%}. */
     public static final class Percent implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
@@ -84,7 +87,7 @@ final class AutoscaleFlags {
         return requests != null || cpu != null || memory != null;
     }
 
-    /** Throws unless the zone would accept it for this application. */
+    /** Applies the flags to the application's settings. Throws if the zone would reject the result. */
     Autoscaling over(ApplicationView application) {
         ApplicationSpec spec = Statuses.spec(application.object());
         if (spec.autoscaling() == null && max == null && (givesTarget() || !Objects.equals(min, 0))) {
@@ -126,7 +129,7 @@ final class AutoscaleFlags {
         return Math.clamp(time.toSeconds(), 0, Integer.MAX_VALUE);
     }
 
-    /** {@code 0 to 5 replicas by 50 requests/s each; sleeps after 300 s without a request}. */
+    /** Returns a text such as {@code 0 to 5 replicas by 50 requests/s each}. */
     static String describe(Autoscaling spec) {
         List<String> targets = new ArrayList<>();
         if (spec.requestsPerSecond() != null) {

@@ -23,7 +23,7 @@ import net.statemesh.cli.source.SourceKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: how {@code deploy} builds a folder. */
+/** Mixin for the build flags of {@code deploy}. */
 final class BuildFlags {
     @Option(
             names = "--as",
@@ -106,7 +106,7 @@ final class BuildFlags {
                         .allMatch(Objects::isNull);
     }
 
-    /** @param planIsResult whether a build plan goes to standard output */
+    /** Creates a deployer. {@code planIsResult} sends the build plan to standard output. */
     Deployer deployer(Session zone, ApiClient api, String project, boolean planIsResult) {
         SourceBuilder builder = new ClientBuilder(
                 new ZoneRegistry(api), zone.environment(), place, new ZoneBuilder(api, BuildSize.of(cpu, memory)));

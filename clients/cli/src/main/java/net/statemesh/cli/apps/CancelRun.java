@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code runs cancel}: the run and its output stay. */
+/** {@code runs cancel} stops a run, and keeps the Run and its output. */
 @Command(mixinStandardHelpOptions = true)
 public final class CancelRun implements Callable<Integer> {
     private final Session session;

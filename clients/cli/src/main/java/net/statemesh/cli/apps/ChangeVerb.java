@@ -21,7 +21,7 @@ import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Mixin;
 
-/** What the verbs that change one field of one application have in common. */
+/** The base of commands that patch an application's spec and wait for the rollout. */
 abstract class ChangeVerb implements Callable<Integer> {
     private final Session session;
 
@@ -41,13 +41,13 @@ abstract class ChangeVerb implements Callable<Integer> {
         this.session = session;
     }
 
-    /** The fields to set; an empty object when all is so already. */
+    /** Returns the spec fields to set, or an empty object if nothing would change. */
     abstract ObjectNode patchOf(ApplicationView application);
 
-    /** The phase that the application ends in. */
+    /** Returns the phase to wait for. */
     abstract Phase wanted(ApplicationView application);
 
-    /** What is said when something changed: {@code scaled to 3 replicas}. */
+    /** Describes the change, such as {@code scaled to 3 replicas}. */
     abstract String done(ApplicationView application);
 
     private static ObjectNode signed(ObjectNode spec, ApiClient api) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 
-/** A word of few, in upper or lower case. */
+/** Matches a word against a fixed set of values, ignoring case. */
 record Choice<E>(List<E> values, Function<E, String> word) {
     Optional<E> find(String given) {
         return values.stream()
@@ -16,12 +16,12 @@ record Choice<E>(List<E> values, Function<E, String> word) {
                 .findFirst();
     }
 
-    /** @param what was typed wrongly, for the error */
+    /** Returns the matching value, or throws an error that names the option {@code what}. */
     E of(String given, String what) {
         return find(given).orElseThrow(() -> refusal(what, given, words()));
     }
 
-    /** {@code nvme, ssd or hdd}. */
+    /** Returns a text such as {@code nvme, ssd or hdd}. */
     String words() {
         List<String> words = values.stream().map(word).toList();
         int last = words.size() - 1;

@@ -18,7 +18,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code apps connections}: whom a network policy kept away from an application, and whom from what it asked for. */
+/** {@code apps connections} lists an application's incoming and outgoing connections that network policies refused. */
 @Command(mixinStandardHelpOptions = true)
 public final class ConnectionsCommand implements Callable<Integer> {
     private final Session session;

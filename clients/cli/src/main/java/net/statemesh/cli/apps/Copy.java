@@ -27,11 +27,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps copy}: files and folders into a replica and out of it, by the tar of the container. */
+/** {@code apps copy} copies files to or from a replica, using the container's tar. */
 @Command(mixinStandardHelpOptions = true)
 public final class Copy implements Callable<Integer> {
-    /** Kubernetes may drop what is on its way when a command ends, and report success (kubernetes#60140). This one ends when a line tells it to. */
-    private static final List<String> UNTIL_TOLD = List.of("sh", "-c", "\"$@\" && read -r _", "sh");
+    /**
+     * Keeps the command alive until it reads a line. Kubernetes may drop output that is in flight when a command exits,
+     * and still report success (kubernetes#60140).
+     */
+    private static final List<String> WAIT_FOR_LINE = List.of("sh", "-c", "\"$@\" && read -r _", "sh");
 
     private static final int NO_SUCH_COMMAND = 127;
 
@@ -83,17 +86,17 @@ public final class Copy implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.LOCAL_FILE, "'" + local + "' does not exist.", List.of(), List.of("check the path"));
         }
-        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
+        ByteArrayOutputStream stderr = new ByteArrayOutputStream();
         try (CountedInput archive = CountedInput.of(out -> TarCopy.pack(local, out))) {
             RemoteCommand.Call call = call(
                     applications,
                     replica(applications, sink),
                     archive.commandFor(List.of("tar", "-xpf", "-", "-C", sink.path())));
             try (RemoteCommand remote =
-                            RemoteCommand.start(applications.api(), call, OutputStream.nullOutputStream(), complaints);
+                            RemoteCommand.start(applications.api(), call, OutputStream.nullOutputStream(), stderr);
                     InputStream content = archive.open()) {
                 remote.send(content);
-                requireSuccess(remote.exitCode(), complaints, sink, "sh and tar (busybox has both)");
+                requireSuccess(remote.exitCode(), stderr, sink, "sh and tar (busybox has both)");
             }
         }
         long files = TarCopy.count(local);
@@ -113,25 +116,25 @@ public final class Copy implements Callable<Integer> {
                 applications,
                 source,
                 replica(applications, source),
-                Stream.concat(UNTIL_TOLD.stream(), tar.stream()).toList(),
+                Stream.concat(WAIT_FOR_LINE.stream(), tar.stream()).toList(),
                 folder);
         session.console().done("copied  " + Words.count(files, "file") + " to " + folder);
     }
 
     private long fetch(Applications applications, Remote source, Logs.Source replica, List<String> command, Path folder)
             throws IOException {
-        ByteArrayOutputStream complaints = new ByteArrayOutputStream();
+        ByteArrayOutputStream stderr = new ByteArrayOutputStream();
         RemoteCommand.Call call = call(applications, replica, command);
         try (Unpacking unpacking = new Unpacking(
                         folder,
-                        link -> session.console().progress("  left out: " + link + ", which leads out of the copy"));
-                RemoteCommand remote = RemoteCommand.start(applications.api(), call, unpacking.input(), complaints)) {
+                        link -> session.console().progress("  skipped: " + link + ", which points outside the copied folder"));
+                RemoteCommand remote = RemoteCommand.start(applications.api(), call, unpacking.input(), stderr)) {
             unpacking.whenOver(() -> remote.pump(new ByteArrayInputStream(new byte[] {'\n'})));
             int code = remote.exitCode();
-            if (code == NO_SUCH_COMMAND && command.getFirst().equals("sh")) { // an image may have a tar and no shell
-                return fetch(applications, source, replica, command.subList(UNTIL_TOLD.size(), command.size()), folder);
+            if (code == NO_SUCH_COMMAND && command.getFirst().equals("sh")) { // An image may have tar but no shell.
+                return fetch(applications, source, replica, command.subList(WAIT_FOR_LINE.size(), command.size()), folder);
             }
-            requireSuccess(code, complaints, source, "tar");
+            requireSuccess(code, stderr, source, "tar");
             return unpacking.finish();
         }
     }
@@ -144,12 +147,12 @@ public final class Copy implements Callable<Integer> {
         return new RemoteCommand.Call(applications.project(), source.pod(), source.container(), command, true, false);
     }
 
-    private static void requireSuccess(int code, ByteArrayOutputStream complaints, Remote place, String needs) {
+    private static void requireSuccess(int code, ByteArrayOutputStream stderr, Remote place, String needs) {
         if (code != 0) {
             throw new StateMeshException(
                     ClientErrors.INVALID,
-                    "tar in '" + place.application() + "' ended with " + code + " at '" + place.path() + "'.",
-                    complaints
+                    "tar in '" + place.application() + "' exited with code " + code + " at '" + place.path() + "'.",
+                    stderr
                             .toString(StandardCharsets.UTF_8)
                             .lines()
                             .limit(20)

@@ -12,13 +12,13 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 
 /**
- * Standard input of a command in a container whose end the command sees. The protocol that container runtimes speak over WebSocket,
- * {@code v4.channel.k8s.io}, cannot say that input has ended, so the input is put into a file first and the container told its length.
+ * Gives a command in a container a standard input that reaches end-of-file. The WebSocket protocol
+ * {@code v4.channel.k8s.io} cannot close the input, so it is buffered in a temporary file, and {@code head -c} in the
+ * container reads exactly its length.
  */
 final class CountedInput implements AutoCloseable {
     private final Path file;
 
-    /** Writes the input. */
     interface Source {
         void writeTo(OutputStream out) throws IOException;
     }
@@ -48,7 +48,7 @@ final class CountedInput implements AutoCloseable {
         }
     }
 
-    /** {@code command} as it has to be run to get this input and its end. */
+    /** Wraps {@code command} so that it reads this input and then end-of-file. */
     List<String> commandFor(List<String> command) throws IOException {
         List<String> counted =
                 new ArrayList<>(List.of("sh", "-c", "head -c \"$0\" | \"$@\"", Long.toString(Files.size(file))));

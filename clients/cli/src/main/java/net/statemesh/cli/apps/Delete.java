@@ -31,10 +31,10 @@ public final class Delete implements Callable<Integer> {
     private final Session session;
 
     @ArgGroup(multiplicity = "1")
-    private Doomed which = new Doomed();
+    private Targets which = new Targets();
 
-    /** Which ones; StateMesh's public command line has the id as an option. */
-    private static final class Doomed {
+    /** The applications to delete. {@code --id} exists for compatibility with StateMesh's public CLI. */
+    private static final class Targets {
         @Parameters(arity = "1..*", paramLabel = "NAME", description = "Full names or IDs.")
         List<String> names = new ArrayList<>();
 
@@ -65,15 +65,15 @@ public final class Delete implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
-            List<ApplicationView> doomed = doomed(applications);
-            if (doomed.isEmpty() || !confirmation.given(session, question(doomed, applications.project()))) {
+            List<ApplicationView> targets = targets(applications);
+            if (targets.isEmpty() || !confirmation.given(session, question(targets, applications.project()))) {
                 return 0;
             }
             Rollout rollout = new Rollout(applications, new ConsoleListener(session.console()));
-            for (ApplicationView application : doomed) {
+            for (ApplicationView application : targets) {
                 api.delete(ApiPaths.application(applications.project(), application.name()));
             }
-            for (ApplicationView application : doomed) {
+            for (ApplicationView application : targets) {
                 if (wait.wanted()) {
                     rollout.awaitGone(application.name(), wait.timeout());
                 }
@@ -84,21 +84,21 @@ public final class Delete implements Callable<Integer> {
         return 0;
     }
 
-    private List<ApplicationView> doomed(Applications applications) {
-        List<ApplicationView> doomed = new ArrayList<>();
+    private List<ApplicationView> targets(Applications applications) {
+        List<ApplicationView> targets = new ArrayList<>();
         for (String name : which.names.isEmpty() ? which.ids : which.names) {
             try {
                 ApplicationView found = applications.findExactly(name);
                 ManagedApplications.rejectChange(found.object());
-                doomed.add(found);
+                targets.add(found);
             } catch (StateMeshException e) {
                 if (!ignoreMissing || !e.code().equals(ClientErrors.NOT_FOUND)) {
                     throw e;
                 }
-                session.console().progress("  " + name + " is not there");
+                session.console().progress("  " + name + " does not exist");
             }
         }
-        return doomed;
+        return targets;
     }
 
     private void clearAfter(ApplicationView application, Applications applications) {
@@ -117,8 +117,8 @@ public final class Delete implements Callable<Integer> {
         }
     }
 
-    private String question(List<ApplicationView> doomed, String project) {
-        List<String> parts = doomed.stream()
+    private String question(List<ApplicationView> targets, String project) {
+        List<String> parts = targets.stream()
                 .map(app -> "'" + app.name() + "' (" + Words.count(app.readyReplicas(), "ready replica") + ")")
                 .toList();
         return "Delete " + String.join(", ", parts) + " in project '" + project

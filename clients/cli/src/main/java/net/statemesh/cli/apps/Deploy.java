@@ -37,7 +37,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps deploy}: creates an application or brings an existing one to what is asked for. */
+/** {@code apps deploy} creates or updates applications from an image, source code, compose files or manifests. */
 @Command(
         mixinStandardHelpOptions = true,
         customSynopsis = "statemesh deploy [NAME | DIR] [--image REF | --path DIR | --git URL | -f FILE] [OPTIONS]",
@@ -95,7 +95,7 @@ public final class Deploy implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Validate and print the plan, without building or changing anything.")
     private boolean dryRun;
 
-    /** What it is called; StateMesh's public command line has it as an option. */
+    /** The application's name. {@code --appName} exists for compatibility with StateMesh's public CLI. */
     static final class Name {
         @Parameters(
                 arity = "0..1",
@@ -115,7 +115,7 @@ public final class Deploy implements Callable<Integer> {
         }
     }
 
-    /** Where the application comes from. */
+    /** The mutually exclusive sources. */
     static final class Source {
         @Option(names = "--image", paramLabel = "REF", description = "Container image, from any registry.")
         @Nullable
@@ -194,12 +194,12 @@ public final class Deploy implements Callable<Integer> {
     private Optional<BuildSource> sources() {
         String name = given.value();
         if (name != null && name.matches("(?s).*(://|@.*:).*")) {
-            throw usage("NAME is an address.", "statemesh deploy --git URL"); // and may have a password in it
+            throw usage("NAME is an address.", "statemesh deploy --git URL"); // Do not echo it: it may contain a password.
         }
         if (name != null && namesFolder(name)) {
             if (source.image != null || source.path != null || source.git != null) {
                 throw usage(
-                        "NAME is the folder '" + name + "', which does not go with --image, --path or --git.",
+                        "NAME is the folder '" + name + "', which cannot be combined with --image, --path or --git.",
                         "statemesh deploy NAME --path " + name);
             }
             return Optional.of(LocalFolder.of(Path.of(name)));
@@ -209,7 +209,7 @@ public final class Deploy implements Callable<Integer> {
                 : Optional.ofNullable(source.path).map(LocalFolder::of);
     }
 
-    /** No name of an application looks like that. */
+    /** Whether NAME is a path. No valid application name looks like one. */
     private static boolean namesFolder(String name) {
         return name.equals(".") || name.equals("..") || name.contains("/") || name.contains(File.separator);
     }

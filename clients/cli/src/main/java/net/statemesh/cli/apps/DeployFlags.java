@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Mixin: what {@code deploy} takes to describe an application without a manifest. What is not given stays as it is. */
+/** Mixin for the flags that describe an application without a manifest. Omitted settings keep their values. */
 final class DeployFlags {
     @Option(
             names = "--port",

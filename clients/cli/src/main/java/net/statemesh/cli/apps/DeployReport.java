@@ -13,7 +13,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 
-/** The result of a deploy on standard output: where the applications are, or documents for programs. */
+/** Prints the result of a deploy to standard output: the applications' URLs, or JSON or YAML. */
 record DeployReport(Console console, Format format, boolean dryRun) {
     void print(DeployResult result) {
         if (result.ofAnyKinds()) {
@@ -36,7 +36,7 @@ record DeployReport(Console console, Format format, boolean dryRun) {
         }
     }
 
-    /** Of a deploy with objects of other kinds. For programs it is always a list. */
+    /** Prints a deploy that includes other kinds. Its document is always a list. */
     private void print(List<ObjectChange> objects, List<ApplicationResult> outcomes) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         objects.forEach(object -> all.add(object.document()));
@@ -57,7 +57,7 @@ record DeployReport(Console console, Format format, boolean dryRun) {
         }
     }
 
-    /** One application is the usual case and reads as one object. */
+    /** Returns one object for a single application, and otherwise a list. */
     private static JsonNode document(List<ApplicationResult> outcomes) {
         return outcomes.size() == 1
                 ? outcomes.getFirst().document()
@@ -68,7 +68,7 @@ record DeployReport(Console console, Format format, boolean dryRun) {
                                 .toList());
     }
 
-    /** What {@code deploy -f} would take. */
+    /** Returns the manifests in the form that {@code deploy -f} accepts. */
     private static String manifests(List<ApplicationResult> outcomes) {
         List<String> documents = new ArrayList<>();
         outcomes.forEach(outcome -> documents.add(Documents.text(outcome.manifest(), Format.YAML)));

@@ -14,15 +14,15 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 
 /**
- * Something that happened to an application or one of its replicas.
+ * A Kubernetes Event, reduced to the fields that commands display.
  *
- * @param about name of the object
- * @param actor who did it; empty when the event does not say
- * @param time RFC 3339, UTC: last time it happened
+ * @param about the name of the involved object
+ * @param actor the component or user that caused it, or empty
+ * @param time its last occurrence, in RFC 3339 and UTC
  */
 record EventView(String time, String about, String reason, String message, String actor, int count, boolean warning) {
 
-    /** Events about any of these objects and replicas that are gone, oldest first. */
+    /** Returns the Events of the named objects and of the application's past and present replicas, oldest first. */
     static List<EventView> of(ApiClient api, String project, Set<String> names, ApplicationView application) {
         String replicas = application.name() + "-" + application.id() + "-";
         return of(
@@ -31,7 +31,7 @@ record EventView(String time, String about, String reason, String message, Strin
                 name -> names.contains(name) || (!application.id().isEmpty() && name.startsWith(replicas)));
     }
 
-    /** Events about objects of certain names, oldest first. */
+    /** Returns the Events of the objects with matching names, oldest first. */
     static List<EventView> of(ApiClient api, String project, Predicate<String> isWanted) {
         return api.listIfAllowed(ApiPaths.events(project)).stream()
                 .map(EventView::of)

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps exec}: the command's exit code is this command's exit code. */
+/** {@code apps exec} runs a command in a replica and exits with its exit code. */
 @Command(mixinStandardHelpOptions = true)
 public final class Exec implements Callable<Integer> {
     private final Session session;
@@ -67,7 +67,7 @@ public final class Exec implements Callable<Integer> {
         Environment environment = session.environment();
         try (RemoteCommand remote = RemoteCommand.start(api, call, environment.out(), environment.err())) {
             if (input) {
-                // on a thread of its own: the command may end while nobody types
+                // Use a separate thread, because the command may exit while a read of the input blocks.
                 Thread.ofVirtual().name("exec input").start(() -> remote.pump(in));
             }
             return remote.exitCode();

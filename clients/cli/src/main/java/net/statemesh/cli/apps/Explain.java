@@ -30,7 +30,9 @@ import net.statemesh.cli.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code apps explain}: why it is so, why each replica is where it is and not elsewhere, what happened. */
+/**
+ * {@code apps explain} shows an application's conditions, the scheduling decision for each replica, and recent Events.
+ */
 @Command(
         mixinStandardHelpOptions = true,
         description = "NAME can also be a Kubernetes workload, such as deployment/web.")

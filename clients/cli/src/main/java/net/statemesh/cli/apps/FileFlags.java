@@ -8,7 +8,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import picocli.CommandLine.Option;
 
-/** The flags of {@code apps deploy} that say how a compose file is read. */
+/** The flags of {@code apps deploy} for compose files and env files. */
 final class FileFlags {
     @Option(
             names = "--profile",
@@ -33,7 +33,7 @@ final class FileFlags {
         if (!profiles.isEmpty() || removeOrphans) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--profile and --remove-orphans go with a compose file only.",
+                    "--profile and --remove-orphans require a compose file.",
                     List.of(),
                     List.of("statemesh deploy -f compose.yaml"));
         }

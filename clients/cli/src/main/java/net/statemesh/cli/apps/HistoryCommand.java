@@ -14,7 +14,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code apps history}: every stop, move, refusal and restart, also of an application that is gone. */
+/** {@code apps history} lists every stop, move, rejection and restart, even for a deleted application. */
 @Command(
         mixinStandardHelpOptions = true,
         description = "NAME can also be a Kubernetes workload, such as deployment/web.")
@@ -45,7 +45,7 @@ public final class HistoryCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** An application that was deleted is found by its whole name only. */
+    /** Finds the history. A deleted application is found only by its full name. */
     private HistoryView history(ApiClient api, String namespace) {
         Optional<WorkloadName> workload = WorkloadName.of(name.value());
         if (workload.isPresent()) {
@@ -55,7 +55,7 @@ public final class HistoryCommand implements Callable<Integer> {
                             workload.get().kind().word,
                             workload.get().name())
                     .orElseGet(() -> {
-                        api.get(workload.get().path(namespace)); // an error for one that never was
+                        api.get(workload.get().path(namespace)); // Throws if the workload does not exist.
                         return HistoryView.empty(workload.get().name());
                     });
         }

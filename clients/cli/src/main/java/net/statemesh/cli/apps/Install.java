@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code apps install}: an image that somebody else made, as an application that is not there yet. */
+/** {@code apps install} creates an application from an existing image, and fails if a different one has the name. */
 @Command(mixinStandardHelpOptions = true)
 public final class Install implements Callable<Integer> {
     private final Session session;
@@ -61,7 +61,7 @@ public final class Install implements Callable<Integer> {
         return 0;
     }
 
-    /** Without a name of its own the application is called like its image. */
+    /** Returns the given name, or else the image's name. */
     private String name() {
         String name = given.value();
         if (name != null) {

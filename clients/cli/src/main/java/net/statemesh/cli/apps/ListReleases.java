@@ -50,7 +50,6 @@ public final class ListReleases implements Callable<Integer> {
         return 0;
     }
 
-    /** Newest first. */
     private static Listing<ReleaseView> listing(Instant now) {
         return new Listing<>(
                 List.of(

@@ -26,11 +26,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code apps logs}: all replicas in one stream, in the order of time. */
+/** {@code apps logs} merges the logs of all replicas into one stream. */
 @Command(mixinStandardHelpOptions = true)
 public final class LogsCommand implements Callable<Integer> {
     private static final int MAX_SOURCES = 200;
-    /** Of all replicas together, where no --tail says how many. */
+    /** The limit for all replicas together, if --tail is not given. */
     private static final int MAX_LINES = 50_000;
 
     private static final int MIN_LINES = 200;
@@ -110,7 +110,7 @@ public final class LogsCommand implements Callable<Integer> {
                 }
                 lines.addAll(last);
             } catch (StateMeshException e) {
-                // one replica without logs (just created, or no previous run) must not hide the others
+                // A replica without logs (just created, or never restarted) must not hide the others.
                 session.console().progress("(" + source.label() + ": " + e.sentence() + ")");
             }
         }
@@ -128,7 +128,7 @@ public final class LogsCommand implements Callable<Integer> {
                     if (pattern.matcher(line.text()).find()) {
                         print(line);
                         if (session.environment().out().checkError()) {
-                            follower.interrupt(); // whoever read them, such as head, has seen enough
+                            follower.interrupt(); // The reader of the pipe, such as head, has exited.
                         }
                     }
                 })

@@ -29,7 +29,7 @@ import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.volumes.TypedSize;
 import picocli.CommandLine.Option;
 
-/** Mixin: volumes, files, secrets and scratch folders. Each takes the place of what was at its path. */
+/** Mixin for volumes, files, secrets and scratch folders. Each replaces the existing mount at its path. */
 final class MountFlags {
     @Option(
             names = "--volume",
@@ -38,7 +38,7 @@ final class MountFlags {
                     "Persistent volume, such as data:/var/lib/postgresql:10Gi. Without a size, mounts an existing volume. Repeatable.")
     List<String> volumes = new ArrayList<>();
 
-    /** {@code deploy} has a {@code --file} for manifests, too, and tells the two apart. */
+    /** Set by {@code deploy}, whose {@code --file} option takes both mounts and manifests. */
     List<String> files = new ArrayList<>();
 
     @Option(
@@ -66,14 +66,14 @@ final class MountFlags {
             description = "Mount a file system that all replicas can write at once. It is created if necessary.")
     List<String> shared = new ArrayList<>();
 
-    /** Pipes can be read only once. */
+    /** Caches file contents, because a pipe can be read only once. */
     private final Map<String, byte[]> read = new HashMap<>();
 
     boolean isEmpty() {
         return Stream.of(volumes, files, secrets, scratch, shared, unmounted).allMatch(List::isEmpty);
     }
 
-    /** @param store tells where the content of a secret will be */
+    /** Applies the flags. {@code store} returns the Secret key that will hold a secret's content. */
     ApplicationSpec change(ApplicationSpec spec, Function<byte[], EnvVariable.SecretKey> store) {
         Map<String, Object> byPath = new LinkedHashMap<>();
         spec.volumes().forEach(each -> byPath.put(each.path(), each));
@@ -110,7 +110,7 @@ final class MountFlags {
                 "--volume",
                 text,
                 "([a-z0-9-]+):(/[^:]*?)/?(?::([^:]+)(?::([^:]+))?)?",
-                "NAME:PATH:SIZE with a name of a-z, 0-9 and -, as in data:/var/lib/postgresql:10Gi; local files go with --file");
+                "NAME:PATH:SIZE with a name of a-z, 0-9 and -, as in data:/var/lib/postgresql:10Gi; for local files, use --file");
         return new Mounts.Volume(
                 parts.group(1),
                 parts.group(2),
@@ -118,7 +118,7 @@ final class MountFlags {
                 parts.group(4));
     }
 
-    /** Byte for byte, whatever its encoding. */
+    /** Reads a file to mount, preserving its bytes in any encoding. */
     private Mounts.File file(String text) {
         Matcher parts = parts(
                 "--file",
@@ -139,7 +139,7 @@ final class MountFlags {
                 parts.group(4) != null);
     }
 
-    /** What was typed is never repeated: it may be the secret itself. */
+    /** Applies {@code --secret}. Errors never quote the argument, which may be the secret itself. */
     private List<EnvVariable> secrets(
             List<EnvVariable> before, Map<String, Object> byPath, Function<byte[], EnvVariable.SecretKey> store) {
         Map<String, EnvVariable> variables = new LinkedHashMap<>();
@@ -164,12 +164,12 @@ final class MountFlags {
         return List.copyOf(variables.values());
     }
 
-    /** Without what editors add: the mark of the encoding, and the end of the line. */
+    /** Strips the byte order mark and trailing line breaks that editors add. */
     private static byte[] asVariable(String name, byte[] bytes) {
         boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
         String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
         if (text.contains("\uFFFD") || text.contains("\0")) {
-            throw usage("The file of --secret for " + name + " is not text in UTF-8: save it so, or give it a path.");
+            throw usage("The file of --secret for " + name + " is not UTF-8 text: save it as UTF-8, or mount it at a path.");
         }
         return text.replaceAll("^\uFEFF|[\r\n]+\\z", "").getBytes(StandardCharsets.UTF_8);
     }

@@ -18,7 +18,7 @@ import net.statemesh.api.application.Priority;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: who goes first, and where replicas go. What is not given stays as it is. */
+/** Mixin for the priority and placement of replicas. Omitted settings keep their values. */
 final class PlacementFlags {
     private static final String NONE = "none";
     private static final Choice<Domain> DOMAINS = Choice.among(Domain.values(), Domain::word);

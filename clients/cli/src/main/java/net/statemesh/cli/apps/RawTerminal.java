@@ -13,7 +13,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 
-/** This process's terminal without line editing and echo, until it is closed. Uses stty, which every Unix has. */
+/** Puts this process's terminal into raw mode with stty, until it is closed or the JVM exits. */
 public final class RawTerminal implements AutoCloseable {
     private static final Duration STTY_LIMIT = Duration.ofSeconds(5);
 
@@ -42,8 +42,8 @@ public final class RawTerminal implements AutoCloseable {
         return terminal;
     }
 
-    /** Tells the size now and whenever it changes. */
-    void tellSize(Consumer<Size> to) {
+    /** Reports the size now and whenever it changes. */
+    void watchSize(Consumer<Size> to) {
         to.accept(size());
         onWindowChange(() -> to.accept(size()));
     }
@@ -61,7 +61,10 @@ public final class RawTerminal implements AutoCloseable {
                 : new Size(80, 24);
     }
 
-    /** SIGWINCH by jdk.unsupported, which has no compile-time form without a warning. Without it the size stays as it was. */
+    /**
+     * Handles SIGWINCH through reflection, because using sun.misc.Signal directly causes a compiler warning. If that
+     * fails, resizes are ignored.
+     */
     private static void onWindowChange(Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");

@@ -10,7 +10,9 @@ import net.statemesh.cli.application.Words;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Table;
 
-/** Shows replicas while they change: a block that is redrawn on a terminal, one line per change elsewhere. */
+/**
+ * Shows replica states during a rollout. It redraws a block on a terminal, and otherwise prints one line per change.
+ */
 final class ReplicaLines {
     private static final int MAX_LIVE = 20;
 

@@ -16,12 +16,12 @@ import net.statemesh.cli.output.Ages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one replica is where it is, and why its containers ended.
+ * Explains a replica's placement and why its containers exited.
  *
- * @param node empty until it has one
- * @param decision what the scheduler recorded, also what this version does not know of it
- * @param placement the same as a type; absent when nothing was recorded
- * @param pod as the API server sent it
+ * @param node empty until it is scheduled
+ * @param decision the scheduler's record, including fields that this version does not know
+ * @param placement the parsed record, or null if there is none
+ * @param pod the API server's response
  */
 record ReplicaReasons(
         String name,
@@ -67,7 +67,7 @@ record ReplicaReasons(
         return lines;
     }
 
-    /** Node by node, then how many nodes each filter refused, then what would help. */
+    /** Adds the verdict for each node, the rejections per filter, and advice. */
     private void placement(PlacementDecision decision, List<String> lines) {
         decision.nodes()
                 .forEach((candidate, found) -> lines.add("    " + candidate + "  " + verdict(candidate, found)));
@@ -84,11 +84,11 @@ record ReplicaReasons(
             lines.add("    capacity is being freed on " + preemption.node()
                     + (preemption.victims().isEmpty()
                             ? " by terminating replicas"
-                            : " by ending " + String.join(", ", preemption.victims())));
+                            : " by terminating " + String.join(", ", preemption.victims())));
         }
     }
 
-    /** {@code Cpu refused 40: lack 500m CPU, 12 of them for this alone (largest free 200m on node-3)}. */
+    /** Summarizes the nodes that one filter rejected. */
     private static String describe(PlacementDecision.Tally tally) {
         return tally.filter() + " refused " + tally.nodes() + ": " + tally.reason()
                 + (tally.alone() == 0 ? "" : ", " + tally.alone() + " of them for this alone")
@@ -114,14 +114,14 @@ record ReplicaReasons(
         String container = status.path("name").asText();
         JsonNode waiting = status.at("/state/waiting");
         if (waiting.isObject()) {
-            lines.add("    container " + container + " waits: "
+            lines.add("    container " + container + " is waiting: "
                     + waiting.path("reason").asText()
                     + suffix(waiting.path("message").asText("")));
         }
         for (String state : List.of("/state/terminated", "/lastState/terminated")) {
             JsonNode ended = status.at(state);
             if (ended.isObject()) {
-                lines.add("    container " + container + " ended "
+                lines.add("    container " + container + " exited "
                         + Ages.since(ended.path("finishedAt").asText(""), now)
                         + " ago with exit code " + ended.path("exitCode").asInt() + ": "
                         + ended.path("reason").asText()

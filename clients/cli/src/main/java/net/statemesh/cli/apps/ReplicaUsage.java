@@ -21,11 +21,11 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.output.Sizes;
 
 /**
- * What a replica uses, all of its containers together, and the most that it may.
+ * The resource usage and limits of a replica, summed over its containers.
  *
- * @param cpuLimitMillis 0: not limited
- * @param memoryLimitBytes 0: not limited
- * @param network what it sent and received since it began, as the node tells it; missing where nobody counts
+ * @param cpuLimitMillis 0 if unlimited
+ * @param memoryLimitBytes 0 if unlimited
+ * @param network the bytes sent and received since it started; missing if its node does not count them
  */
 record ReplicaUsage(
         String replica,
@@ -35,7 +35,7 @@ record ReplicaUsage(
         long memoryLimitBytes,
         JsonNode network) {
 
-    /** Replicas that were measured, by name; an error where nobody measures. */
+    /** Returns the measured replicas, sorted by name. Throws if the cluster has no metrics API. */
     static List<ReplicaUsage> of(Applications applications, ApplicationView application) {
         ApiClient api = applications.api();
         Map<String, JsonNode> pods = new HashMap<>();
@@ -52,7 +52,7 @@ record ReplicaUsage(
         return usage;
     }
 
-    /** Empty where nobody measures, or the caller may not know. */
+    /** Returns an empty list if the metrics are unavailable or forbidden. */
     static List<ReplicaUsage> ifKnown(Applications applications, ApplicationView application) {
         try {
             return of(applications, application);
@@ -97,7 +97,7 @@ record ReplicaUsage(
         return sum;
     }
 
-    /** One container without a limit may use all that the node has. */
+    /** Sums the limits. One unlimited container makes the replica unlimited. */
     private static long limit(JsonNode containers, String path, ToLongFunction<Quantity> amount) {
         for (JsonNode container : containers) {
             if (container.at(path).isMissingNode()) {
@@ -107,7 +107,7 @@ record ReplicaUsage(
         return sum(containers, path, amount);
     }
 
-    /** {@code 3m CPU, memory 24 MiB, sent 1.2 MiB, received 80 KiB}. */
+    /** Returns a text such as {@code 3m CPU, memory 24 MiB, sent 1.2 MiB, received 80 KiB}. */
     static String sum(List<ReplicaUsage> all) {
         String computing = all.stream().mapToLong(ReplicaUsage::cpuMillis).sum() + "m CPU, memory "
                 + Sizes.binary(all.stream().mapToLong(ReplicaUsage::memoryBytes).sum());
@@ -152,7 +152,7 @@ record ReplicaUsage(
                 .put("memoryBytes", memoryBytes)
                 .put("memoryLimitBytes", memoryLimitBytes);
         if (!network.isMissingNode()) {
-            // by whom they were exchanged with
+            // The bytes are broken down by the kind of peer.
             document.set("networkBytes", network.path("traffic"));
         }
         return document;

@@ -8,7 +8,7 @@ import net.statemesh.api.application.Requirements.NodeAddress;
 import net.statemesh.api.application.Requirements.NodeClass;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Requirements} as they are typed: {@code disk=nvme,ssd}. Pure. */
+/** Parses {@code --require} values such as {@code disk=nvme,ssd} into {@link Requirements}. */
 final class RequirementWords {
     static final String NAMES = "class, disk, region, zone, address, cpu, gpus, virtualisation";
 
@@ -19,7 +19,7 @@ final class RequirementWords {
 
     private RequirementWords() {}
 
-    /** Null when nothing is required any more. */
+    /** Applies the values. Returns null if no requirement remains. */
     static @Nullable Requirements change(@Nullable Requirements before, List<String> given) {
         Requirements now = before == null ? Requirements.NONE : before;
         for (String each : given) {

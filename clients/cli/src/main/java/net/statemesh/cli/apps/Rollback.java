@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code apps rollback}: the spec of an earlier release as a new one; how many replicas run stays as it is. */
+/** {@code apps rollback} deploys an earlier release's spec as a new release, keeping the replica count. */
 @Command(mixinStandardHelpOptions = true)
 public final class Rollback implements Callable<Integer> {
     private final Session session;

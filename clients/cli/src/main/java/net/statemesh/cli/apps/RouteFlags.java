@@ -85,7 +85,7 @@ final class RouteFlags {
         }
     }
 
-    /** What is left empty goes too. */
+    /** Sets or removes a nested field, and removes objects that become empty. */
     private static void set(ObjectNode tree, List<String> path, String name, String value) {
         String field = path.getFirst();
         if (path.size() > 1) {

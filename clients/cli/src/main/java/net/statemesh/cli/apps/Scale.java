@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code apps scale}: to a count, or between bounds by the load. */
+/** {@code apps scale} sets a fixed replica count or configures autoscaling. */
 @Command(mixinStandardHelpOptions = true)
 public final class Scale extends ChangeVerb {
     @Parameters(
@@ -30,7 +30,7 @@ public final class Scale extends ChangeVerb {
             description = "0 to " + ApplicationSpec.MAX_REPLICAS + ". Turns autoscaling off.")
     private @Nullable Integer number;
 
-    /** As StateMesh's public command line has it. */
+    /** For compatibility with StateMesh's public CLI. */
     @Option(names = "--replicas", paramLabel = "N", hidden = true)
     private @Nullable Integer option;
 
@@ -59,7 +59,7 @@ public final class Scale extends ChangeVerb {
         if (wanted.equals(Statuses.spec(application.object()).autoscaling())) {
             return object();
         }
-        // in a merge patch, null takes away what is no longer wanted
+        // In a merge patch, null removes the fields that are no longer wanted.
         ObjectNode fields = object();
         application.object().at("/spec/autoscaling").fieldNames().forEachRemaining(fields::putNull);
         fields.setAll(new ObjectMapper().<ObjectNode>valueToTree(wanted));
@@ -107,8 +107,8 @@ public final class Scale extends ChangeVerb {
                             + ": the accepted value is a whole number from 0 to " + ApplicationSpec.MAX_REPLICAS + ".",
                     List.of(),
                     List.of(
-                            "statemesh apps stop NAME to end all replicas",
-                            "--min, --max and a target to let the load decide"));
+                            "statemesh apps stop NAME to stop all replicas",
+                            "--min, --max and a target for autoscaling"));
         }
         return given;
     }

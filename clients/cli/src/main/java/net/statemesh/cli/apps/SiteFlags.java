@@ -3,7 +3,7 @@ package net.statemesh.cli.apps;
 
 import picocli.CommandLine.Option;
 
-/** Mixin: how {@code deploy --path} serves a folder of web pages. */
+/** Mixin for the static site flags of {@code deploy}. */
 final class SiteFlags {
     @Option(
             names = "--single-page",

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code run}: the command's exit code is this command's exit code. */
+/** {@code run} starts a one-off command, streams its output and exits with its exit code. */
 @Command(
         mixinStandardHelpOptions = true,
         customSynopsis = {

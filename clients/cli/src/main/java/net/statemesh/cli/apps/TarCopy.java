@@ -20,16 +20,16 @@ final class TarCopy {
 
     private TarCopy() {}
 
-    /** Number of files at or below a path. */
+    /** Counts the regular files at or below a path. */
     static long count(Path local) throws IOException {
         try (Stream<Path> files = Files.walk(local.toRealPath())) {
             return files.filter(TarCopy::isRegular).count();
         }
     }
 
-    /** Writes an archive of a file or folder, under its own name; a link that is named itself stands for what it leads to. */
+    /** Archives a file or folder under its own name. If {@code local} itself is a symbolic link, it is followed. */
     static void pack(Path local, OutputStream out) throws IOException {
-        // long names as every tar reads them; busybox does not know those of POSIX
+        // Use GNU long names, because busybox does not read the POSIX ones.
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);

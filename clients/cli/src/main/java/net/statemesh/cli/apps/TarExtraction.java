@@ -24,8 +24,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Puts an archive's files, folders and links below one folder, with their permissions and dates. What comes out of a container is not
- * trusted: nothing is written through a link, and neither links that lead out of the folder nor devices are made.
+ * Extracts a tar archive into one folder, with permissions and modification times. The archive comes from a container
+ * and is untrusted: entries whose path leaves the folder are rejected, and devices and links that point outside it are
+ * skipped.
  */
 final class TarExtraction {
     private static final int MAX_ENTRIES = 1_000_000;
@@ -36,12 +37,12 @@ final class TarExtraction {
     private final Deque<Folder> folders = new ArrayDeque<>();
     private long files;
 
-    /** What a folder gets when everything is in it. */
+    /** A folder's mode and time, which are applied after its contents are written. */
     private record Folder(Path path, int mode, FileTime time) {}
 
-    /** The library takes an archive that is cut between two files for a whole one. */
-    private static final class Unending extends FilterInputStream {
-        Unending(InputStream archive) {
+    /** Throws at end-of-file, because the library accepts an archive that is truncated between two entries. */
+    private static final class FailOnEof extends FilterInputStream {
+        FailOnEof(InputStream archive) {
             super(archive);
         }
 
@@ -55,7 +56,7 @@ final class TarExtraction {
         }
     }
 
-    /** {@code leftOut} is told about links that were not made. */
+    /** Creates the folder. {@code leftOut} receives the links that are skipped. */
     TarExtraction(Path folder, Consumer<String> leftOut) throws IOException {
         this.folder = folder;
         this.leftOut = leftOut;
@@ -63,10 +64,13 @@ final class TarExtraction {
         this.real = folder.toRealPath();
     }
 
-    /** How many files there were. Reads nothing behind the mark of the archive's end; {@link EOFException} where that is missing. */
+    /**
+     * Extracts the archive and returns the number of files. It stops at the end-of-archive marker, and throws
+     * {@link EOFException} if that is missing.
+     */
     long extract(InputStream archive) throws IOException {
         TarArchiveInputStream tar =
-                new TarArchiveInputStream(new Unending(archive), TarConstants.DEFAULT_RCDSIZE, "UTF-8");
+                new TarArchiveInputStream(new FailOnEof(archive), TarConstants.DEFAULT_RCDSIZE, "UTF-8");
         int entries = 0;
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             if (++entries > MAX_ENTRIES) {
@@ -74,14 +78,14 @@ final class TarExtraction {
             }
             Path target = real.resolve(entry.getName()).normalize();
             if (!target.startsWith(real) || entry.getName().startsWith("/")) {
-                throw refused(entry.getName(), "it leads out of '" + folder + "'");
+                throw refused(entry.getName(), "it is outside '" + folder + "'");
             }
-            if (!target.equals(real)) { // the folder itself stays as it is
+            if (!target.equals(real)) { // The destination folder keeps its own attributes.
                 put(tar, entry, target);
             }
         }
         for (Folder made : folders) {
-            describe(made.path(), made.mode(), made.time());
+            setAttributes(made.path(), made.mode(), made.time());
         }
         return files;
     }
@@ -97,7 +101,7 @@ final class TarExtraction {
             return;
         }
         makeFolder(target.getParent() == null ? real : target.getParent(), entry.getName());
-        Files.deleteIfExists(target); // never through a link that is there already
+        Files.deleteIfExists(target); // Never write through an existing link.
         if (entry.isSymbolicLink()) {
             Files.createSymbolicLink(target, Path.of(entry.getLinkName()));
             return;
@@ -107,7 +111,7 @@ final class TarExtraction {
         } else {
             copyWhole(tar, target);
         }
-        describe(target, entry.getMode(), entry.getLastModifiedTime());
+        setAttributes(target, entry.getMode(), entry.getLastModifiedTime());
         files++;
     }
 
@@ -115,7 +119,7 @@ final class TarExtraction {
         try {
             Files.copy(content, target);
         } catch (IOException e) {
-            Files.deleteIfExists(target); // a part would pass for the file
+            Files.deleteIfExists(target); // A partial file would look complete.
             throw e;
         }
     }
@@ -130,13 +134,13 @@ final class TarExtraction {
         return inside;
     }
 
-    /** An archive has a file with several names once; the others name the first. */
+    /** Resolves the target of a hard link, which must exist inside the folder. */
     private Path sameFile(TarArchiveEntry entry) throws IOException {
         Path first = real.resolve(entry.getLinkName()).normalize();
         if (!first.startsWith(real)
                 || !Files.exists(first)
                 || !first.toRealPath().startsWith(real)) {
-            throw refused(entry.getName(), "it is the same file as '" + entry.getLinkName() + "', which is not there");
+            throw refused(entry.getName(), "it is a hard link to '" + entry.getLinkName() + "', which is not in the folder");
         }
         return first;
     }
@@ -147,13 +151,13 @@ final class TarExtraction {
             there = there.getParent();
         }
         if (!there.toRealPath().startsWith(real)) {
-            throw refused(name, "a link there leads out of the folder");
+            throw refused(name, "a link in its path points outside the folder");
         }
         Files.createDirectories(path);
     }
 
-    /** Without the bits that let others act as the file's owner: who copies may be root. */
-    private static void describe(Path path, int mode, FileTime time) throws IOException {
+    /** Sets the mode and time. It drops the setuid, setgid and sticky bits, because the user may be root. */
+    private static void setAttributes(Path path, int mode, FileTime time) throws IOException {
         List<PosixFilePermission> all = List.of(PosixFilePermission.values());
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         for (int bit = 0; bit < all.size(); bit++) {

@@ -10,7 +10,7 @@ import net.statemesh.cli.client.ClientErrors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: which container of which replica a command goes to. */
+/** Mixin that selects a replica and container. */
 final class Target {
     @Option(
             names = "--replica",
@@ -26,7 +26,7 @@ final class Target {
     @Nullable
     String container;
 
-    /** The first running container that fits. */
+    /** Returns the first running container that matches. */
     Logs.Source choose(Applications applications, ApplicationView application) {
         Logs logs = new Logs(applications.api(), applications.project());
         List<Logs.Source> all = logs.sources(application.name());
@@ -42,11 +42,11 @@ final class Target {
 
     private static StateMeshException nothingFits(ApplicationView application, List<Logs.Source> all) {
         List<String> there = all.stream()
-                .map(source -> source.pod() + "/" + source.container() + (source.running() ? "" : " (does not run)"))
+                .map(source -> source.pod() + "/" + source.container() + (source.running() ? "" : " (not running)"))
                 .toList();
         return new StateMeshException(
                 ClientErrors.NOT_FOUND,
-                "'" + application.name() + "' has no running container that fits (" + application.phaseOrPending()
+                "'" + application.name() + "' has no matching running container (" + application.phaseOrPending()
                         + ").",
                 there,
                 List.of("statemesh apps info " + application.name()));

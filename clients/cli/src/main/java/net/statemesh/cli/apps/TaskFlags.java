@@ -16,7 +16,7 @@ import net.statemesh.cli.deploy.SpecChange;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: the release command and the schedules of an application. Commands are lines for the image's {@code sh}. */
+/** Mixin for an application's release command and schedules. The image's {@code sh} runs the commands. */
 final class TaskFlags {
     private static final Pattern SCHEDULE =
             Pattern.compile("\\s*([^:\\s]+):\\s*(@every\\s+\\S+|@\\w+|(?:\\S+\\s+){4}\\S+)\\s+(\\S.*)", Pattern.DOTALL);

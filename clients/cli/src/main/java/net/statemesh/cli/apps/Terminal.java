@@ -54,12 +54,12 @@ public final class Terminal implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
             Logs.Source source = target.choose(applications, applications.find(name.value()));
-            session.console().progress("shell in " + source.label() + "; exit or Ctrl-D ends it");
+            session.console().progress("shell in " + source.label() + "; exit or Ctrl-D closes it");
             RemoteCommand.Call call = new RemoteCommand.Call(
                     applications.project(), source.pod(), source.container(), List.of(shell), true, true);
             try (RemoteCommand remote = RemoteCommand.start(api, call, environment.out(), environment.err());
                     RawTerminal raw = RawTerminal.enter()) {
-                raw.tellSize(size -> remote.resize(size.columns(), size.rows()));
+                raw.watchSize(size -> remote.resize(size.columns(), size.rows()));
                 Thread.ofVirtual().name("terminal input").start(() -> remote.pump(environment.in()));
                 return remote.exitCode();
             }

@@ -18,7 +18,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code apps traffic}: whom routers have turned away from an application, and by which rule. */
+/** {@code apps traffic} lists the clients that routers refused for an application, and the rule that applied. */
 @Command(mixinStandardHelpOptions = true)
 public final class TrafficCommand implements Callable<Integer> {
     private final Session session;
@@ -32,7 +32,7 @@ public final class TrafficCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    /** By all routers together. */
+    /** The refusals of one client for one reason, summed over all routers. */
     record Refused(String client, String why, long times, String last) {
         static Refused of(EventView event) {
             String[] parts = event.message().split(": ", 2);

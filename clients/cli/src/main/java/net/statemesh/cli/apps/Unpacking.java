@@ -17,16 +17,16 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.client.ClientErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Unpacks the archive that is written to {@link #input} below a folder, while it comes. */
+/** Extracts the archive that is written to {@link #input} into a folder, on a virtual thread while it arrives. */
 final class Unpacking implements AutoCloseable {
     private final Path folder;
     private final OutputStream input;
     private final CompletableFuture<Long> files = new CompletableFuture<>();
 
-    /** {@code leftOut} is told about links that lead out of the folder. */
+    /** Starts the extraction. {@code leftOut} receives the links that point outside the folder. */
     Unpacking(Path folder, Consumer<String> leftOut) throws IOException {
         this.folder = folder;
-        Pipe pipe = Pipe.open(); // java.io's pipes break when a thread that has used them ends
+        Pipe pipe = Pipe.open(); // java.io pipes break when a thread that used them exits.
         input = Channels.newOutputStream(pipe.sink());
         Thread.ofVirtual().name("untar").start(() -> unpack(Channels.newInputStream(pipe.source()), leftOut));
     }
@@ -35,12 +35,12 @@ final class Unpacking implements AutoCloseable {
         return input;
     }
 
-    /** Runs {@code action} as soon as no more of the archive is needed: its end has come, or it cannot be unpacked. */
+    /** Runs {@code action} asynchronously once the extraction has completed or failed. */
     void whenOver(Runnable action) {
         var _ = files.whenCompleteAsync((_, _) -> action.run());
     }
 
-    /** Waits for the last file; how many there were. */
+    /** Waits for the extraction and returns the number of files. */
     long finish() throws IOException {
         input.close();
         try {
@@ -62,9 +62,9 @@ final class Unpacking implements AutoCloseable {
             files.completeExceptionally(e);
         }
         try (archive) {
-            archive.transferTo(OutputStream.nullOutputStream()); // the writer must not wait for room
+            archive.transferTo(OutputStream.nullOutputStream()); // Drain the pipe, so that the writer does not block.
         } catch (IOException e) {
-            // it is gone already
+            // The pipe is already closed.
         }
     }
 

@@ -14,10 +14,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * {@code apps usage}: how much of its limits each replica needs, to choose {@code --cpu} and {@code --memory} by, and what it sent and
- * received.
- */
+/** {@code apps usage} shows each replica's CPU and memory usage against its limits, and its network traffic. */
 @Command(mixinStandardHelpOptions = true)
 public final class UsageCommand implements Callable<Integer> {
     private static final Listing<ReplicaUsage> LISTING = new Listing<>(

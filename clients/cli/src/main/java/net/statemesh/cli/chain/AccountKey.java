@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Mixin: {@code --key}. Keys are read from files only: arguments can be seen by all users of a machine. */
+/** Mixin for {@code --key}. Keys are read only from files, because all users of a machine can see arguments. */
 public final class AccountKey {
     private static final String FILE = "account.key";
 

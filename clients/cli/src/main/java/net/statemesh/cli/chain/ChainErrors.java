@@ -8,24 +8,23 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClientErrors;
 
-/** What can go wrong between a person and the chain. */
+/** The error codes of the chain commands. */
 public final class ChainErrors {
-    /** No node of a chain is known, or the one that is does not answer. */
+    /** No chain node is configured, or it does not respond. */
     public static final ErrorCode NO_CHAIN = ChainClientErrors.NO_CHAIN;
-    /** The chain has refused a request. */
     public static final ErrorCode REFUSED = ChainClientErrors.REFUSED;
-    /** An address, an amount, a hash or a number of a block is malformed. */
+    /** An address, amount, hash or block number is malformed. */
     public static final ErrorCode BAD_VALUE = ChainClientErrors.BAD_VALUE;
     /** There is no such block, transaction or admitted node. */
     public static final ErrorCode NOT_FOUND = new ErrorCode("SM-CHAIN-008", ErrorKind.USER);
-    /** A transaction is in no block after the time given. */
+    /** A transaction was not included in a block before the timeout. */
     public static final ErrorCode NOT_IN_TIME = ChainClientErrors.NOT_IN_TIME;
-    /** No key to sign with. */
+    /** There is no usable signing key. */
     public static final ErrorCode NO_KEY = new ErrorCode("SM-CHAIN-010", ErrorKind.USER);
     /** The password of a keystore is missing, too short, or was not repeated correctly. */
     public static final ErrorCode BAD_PASSWORD = new ErrorCode("SM-CHAIN-081", ErrorKind.USER);
 
-    /** No tower stands for that node. */
+    /** The node has no tower. */
     public static final ErrorCode NO_TOWER = new ErrorCode("SM-TOWER-002", ErrorKind.USER);
 
     private ChainErrors() {}
@@ -44,7 +43,7 @@ public final class ChainErrors {
                         "the zone's administrator can turn elections on with 'up --elections' or 'zone install --chain URL'"));
     }
 
-    /** The zone in this folder runs no validators. */
+    /** Returns the error for a zone that runs no validators. */
     public static StateMeshException zoneWithout(Path folder) {
         return new StateMeshException(
                 NO_CHAIN,

@@ -17,9 +17,9 @@ import net.statemesh.payments.evm.Chain;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: {@code --rpc}. */
+/** Mixin for {@code --rpc}, which selects the chain node. */
 public final class ChainOption {
-    /** Foundry's tools read it as well. */
+    /** Foundry's tools read the same variable. */
     private static final String VARIABLE = "ETH_RPC_URL";
 
     @Option(

@@ -20,10 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code towers}. */
+/** {@code towers} lists the Time Towers of a zone. */
 @Command(mixinStandardHelpOptions = true)
 public final class ListTowers implements Callable<Integer> {
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Listing<TowerView> LISTING = new Listing<>(
             List.of(
@@ -70,11 +70,13 @@ public final class ListTowers implements Callable<Integer> {
         return 0;
     }
 
-    /** A chain that is away ends nothing: that is one of the things that people watch for. */
+    /**
+     * Polls until the output closes. It continues while the chain is unavailable, because users watch for outages too.
+     */
     private void follow(String zone, TowerRegistry registry, List<TowerView> first) throws InterruptedException {
         Optional<List<ObjectNode>> shown = Optional.of(documents(first));
         while (!session.environment().out().checkError()) {
-            Thread.sleep(LOOKS);
+            Thread.sleep(POLL_INTERVAL);
             try {
                 List<TowerView> towers = TowerView.in(zone, registry.now());
                 Optional<List<ObjectNode>> now = Optional.of(documents(towers));
@@ -115,6 +117,6 @@ public final class ListTowers implements Callable<Integer> {
     private static String heading(TowerView any) {
         return "Zone " + any.tower().zone() + " · epoch " + any.chain().epoch() + " ends in "
                 + any.until(any.chain().epochEnd()) + " · "
-                + any.zone().election().elected() + " of " + any.zone().rules().maxNodes() + " seats taken";
+                + any.zone().election().elected() + " of " + any.zone().rules().maxNodes() + " nodes elected";
     }
 }

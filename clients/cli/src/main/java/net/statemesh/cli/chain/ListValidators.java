@@ -39,7 +39,7 @@ final class ListValidators implements Callable<Integer> {
                         List.of(
                                 Column.of("ID", each -> each.path("id").asText()),
                                 Column.of(
-                                        "SIGNS AS", each -> each.path("signer").asText()),
+                                        "SIGNER", each -> each.path("signer").asText()),
                                 Column.of(
                                         "VOTE",
                                         each -> String.format(

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code chain send}: pays somebody, and waits until that is final. */
+/** {@code chain send} submits a transfer or contract call, and waits until it is final. */
 @Command(mixinStandardHelpOptions = true)
 final class Send implements Callable<Integer> {
 

@@ -56,7 +56,7 @@ final class ShowTransaction implements Callable<Integer> {
         return 0;
     }
 
-    /** As all commands show a transaction. */
+    /** Prints a transaction and its receipt in the form that all chain commands share. */
     static void show(Session session, Format format, JsonNode transaction, JsonNode receipt) {
         if (format.isDocument()) {
             ObjectNode document = new ObjectMapper().createObjectNode();
@@ -82,7 +82,7 @@ final class ShowTransaction implements Callable<Integer> {
                                         : ""));
         facts.say("Value", Amounts.text(ChainClient.number(transaction.get("value"))));
         if (receipt.isNull()) {
-            facts.say("State", "waits for a block");
+            facts.say("State", "pending");
             return;
         }
         boolean isSuccess = receipt.get("status").asText().equals("0x1");

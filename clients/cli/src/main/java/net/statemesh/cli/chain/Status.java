@@ -70,7 +70,7 @@ final class Status implements Callable<Integer> {
                 status.path("validators").size() + " · this node "
                         + (status.hasNonNull("validator")
                                 ? "signs as " + status.get("validator").asText()
-                                : "is none"));
+                                : "is not a validator"));
         facts.say(
                 "Peers",
                 status.path("peers").asText() + " · this node is "

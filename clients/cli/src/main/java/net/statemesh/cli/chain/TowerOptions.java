@@ -18,7 +18,10 @@ import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: whose towers are meant. On an operator's machine without a zone folder, those of the zone that it has joined. */
+/**
+ * Mixin that selects the zone whose towers are shown. An operator's machine without a zone folder uses the zone that it
+ * has joined.
+ */
 final class TowerOptions {
     /** {@code node join} writes it. */
     private static final Path MEMBERSHIP = Path.of("/etc/statemesh/node.json");
@@ -36,9 +39,12 @@ final class TowerOptions {
     private @Nullable String rpc;
 
     /**
-     * @param operator of this machine's own tower
+     * A zone and the addresses of its chain.
+     *
+     * @param operator the operator of this machine's tower, if any
      * @param lacksElections whether the zone is known to have no elections
-     * @param isPublished whether the URLs come from the zone's settings, where they are meant for the zone's own machines
+     * @param isPublished whether the URLs come from the zone's settings, and so may be reachable only from its own
+     *     machines
      */
     record Place(
             String zone, List<String> rpc, Optional<Address> operator, boolean lacksElections, boolean isPublished) {
@@ -47,7 +53,7 @@ final class TowerOptions {
             return read(registry, "--zone " + zone + " --rpc URL");
         }
 
-        /** {@code options} are those with which the command takes another address. */
+        /** Reads the chain's newest state. {@code options} are the flags that an error suggests for another address. */
         ChainState read(TowerRegistry registry, String options) {
             try {
                 return registry.now();
@@ -98,7 +104,7 @@ final class TowerOptions {
         return session.context().data().isEmpty() && Files.exists(MEMBERSHIP);
     }
 
-    /** The zone that is meant when no option names one. */
+    /** Returns the default zone. */
     static Place usual(Session session) {
         return isOperatorMachine(session) ? joined() : current(session);
     }
@@ -114,7 +120,10 @@ final class TowerOptions {
                 false);
     }
 
-    /** A zone on this machine is not asked: its chain answers while its master is away. The zone of a login is asked. */
+    /**
+     * Reads a local zone's chain from its files, which works while the master is down. Otherwise it queries the zone's
+     * settings.
+     */
     private static Place current(Session session) {
         Path folder = session.context().credentialsFolder();
         if (Files.exists(folder.resolve("chain.json"))) {

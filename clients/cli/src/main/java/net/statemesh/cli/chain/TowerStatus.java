@@ -15,7 +15,7 @@ import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code node status}: whether a node is elected, and why not. */
+/** {@code node status} shows whether a node is elected, and if not, why. */
 @Command(mixinStandardHelpOptions = true)
 public final class TowerStatus extends TowerVerb {
     /** One command shows towers of one zone in one state, so the draw is simulated once. */

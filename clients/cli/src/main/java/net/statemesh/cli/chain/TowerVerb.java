@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** What the verbs about a node's tower have in common: which one is meant. */
+/** The base of commands that show one node's tower, or all towers of a zone. */
 abstract class TowerVerb implements Callable<Integer> {
     private static final int MAX_NAMED = 20;
 

@@ -21,9 +21,9 @@ import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
-/** What people see of a tower. */
+/** A tower with its zone's election state, for display. */
 record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
-    /** Those of a zone, by their nodes' names. */
+    /** Returns a zone's towers, sorted by node name. */
     static List<TowerView> in(String zone, ChainState chain) {
         ZoneElection election = ZoneElection.of(chain.towers(), zone);
         return chain.towers().towersIn(zone).stream()
@@ -32,7 +32,7 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
                 .toList();
     }
 
-    /** That of an operator, also when it rests. */
+    /** Returns an operator's registered tower, even an inactive one, or throws. */
     static TowerView require(Address operator, ChainState chain) {
         return chain.towers()
                 .towerOf(operator)
@@ -90,7 +90,7 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
         return ApiWord.of(standing().state());
     }
 
-    /** Whether it grows, or for how long it has not. */
+    /** Says whether proofs arrive on time, or for how long they have been missing. */
     String growth() {
         return zone.missesSlots(tower)
                 ? "none for "
@@ -99,7 +99,7 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
                 : "on time";
     }
 
-    /** From the chain's own time, which may differ from this machine's. */
+    /** Formats the time remaining by the chain's clock, which may differ from this machine's. */
     String until(Instant time) {
         return Ages.of(Duration.between(chain.time(), time));
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** What may stand where the cursor is: commands, options, values of options, names in the zone. */
+/** Computes shell completions: commands, options, option values and the names of objects in the zone. */
 public final class Candidates {
     /** The hidden command that completion scripts call with the words up to the cursor. */
     public static final String COMMAND = "__complete";
@@ -25,14 +25,16 @@ public final class Candidates {
     private final String project;
     private final Supplier<ApiClient> api;
 
-    /** {@code api} is asked only where a name is wanted; {@code project} is the one that names are looked up in. */
+    /**
+     * Creates a completer. {@code api} is opened only to look up names, and applications are those of {@code project}.
+     */
     public Candidates(CommandLine root, String project, Supplier<ApiClient> api) {
         this.root = root;
         this.project = project;
         this.api = api;
     }
 
-    /** Candidates for the last of {@code words}, which may be empty; sorted as commands are listed. */
+    /** Returns the completions of the last of {@code words}, which may be empty. */
     public List<String> of(List<String> words) {
         String typed = words.isEmpty() ? "" : words.getLast();
         CommandLine at = root;
@@ -52,7 +54,7 @@ public final class Candidates {
     }
 
     private List<String> candidates(CommandLine at, String group, String previous, String typed) {
-        OptionSpec awaiting = optionThatWaits(at, previous);
+        OptionSpec awaiting = optionExpectingValue(at, previous);
         if (awaiting != null) {
             return values(awaiting);
         }
@@ -86,7 +88,7 @@ public final class Candidates {
         };
     }
 
-    private static @Nullable OptionSpec optionThatWaits(CommandLine at, String previous) {
+    private static @Nullable OptionSpec optionExpectingValue(CommandLine at, String previous) {
         OptionSpec option = at.getCommandSpec().findOption(previous);
         return option != null && option.arity().max() > 0 ? option : null;
     }
@@ -108,7 +110,7 @@ public final class Candidates {
                 .toList());
     }
 
-    /** None when the zone does not answer: a completion must never complain. */
+    /** Returns no names if the request fails, because completion must never print errors. */
     private List<String> names(Function<ApiClient, List<String>> collection) {
         try (ApiClient client = api.get()) {
             return collection.apply(client).stream().sorted().limit(MAX_NAMES).toList();

@@ -7,7 +7,7 @@ import net.statemesh.cli.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code completion bash|zsh|fish}: a script that asks {@code statemesh __complete} for candidates. */
+/** {@code completion bash|zsh|fish} prints a script that gets its candidates from {@code statemesh __complete}. */
 @Command(
         description = {
             "bash: source <(statemesh completion bash)",
@@ -48,7 +48,6 @@ public final class Completion implements Callable<Integer> {
     @Parameters(paramLabel = "SHELL", description = "The shell: ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.BASH;
 
-    /** Shells that are known. */
     enum Shell {
         BASH,
         ZSH,

@@ -37,7 +37,6 @@ public final class DomainCommands {
                 leaf("remove", "Remove a custom domain.", Remove::new));
     }
 
-    /** What the verbs share. */
     @Command(mixinStandardHelpOptions = true)
     private abstract static class Verb implements Callable<Integer> {
         final Session session;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A domain as people see it. */
+/** The fields of a CustomDomain that commands display. */
 record DomainView(JsonNode object) {
     String name() {
         return object.at("/metadata/name").asText();
@@ -18,7 +18,7 @@ record DomainView(JsonNode object) {
         return object.at("/spec/application").asText();
     }
 
-    /** Empty until the master has looked. */
+    /** Empty until the master has checked the domain. */
     String phase() {
         return object.at("/status/phase").asText();
     }

@@ -22,10 +22,10 @@ import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.text.Nearest;
 import org.jspecify.annotations.Nullable;
 
-/** The domains of a project, through the API. */
+/** Manages a project's CustomDomains through the API. */
 record ProjectDomains(ApiClient api, String project) {
-    /** Longer than the master waits for a resolver that is silent. */
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(30);
+    /** Longer than the master's timeout for an unresponsive DNS resolver. */
+    private static final Duration FIRST_CHECK_TIMEOUT = Duration.ofSeconds(30);
 
     List<DomainView> all() {
         return api.list(ApiPaths.domains(project)).stream().map(DomainView::new).toList();
@@ -52,7 +52,7 @@ record ProjectDomains(ApiClient api, String project) {
         domain.putObject("metadata").put("name", name);
         // An explicit empty value also detaches an application that another client has set.
         domain.putObject("spec").put("application", application);
-        return await(api.apply(path(name), domain, false), FIRST_LOOK, _ -> true);
+        return await(api.apply(path(name), domain, false), FIRST_CHECK_TIMEOUT, _ -> true);
     }
 
     static List<String> hints(String refused) {
@@ -80,26 +80,26 @@ record ProjectDomains(ApiClient api, String project) {
         return given == null ? names.getFirst() : given;
     }
 
-    /** Has the master look now, and waits for as long as an authority is at work. */
-    DomainView check(String typed, Duration patience) {
+    /** Makes the master check the domain now, and waits while its certificate is being issued. */
+    DomainView check(String typed, Duration timeout) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("checkNonce", Instant.now().toString());
         JsonNode asked = api.mergePatch(path(find(typed).name()), patch);
-        DomainView looked = await(asked, FIRST_LOOK, _ -> true);
+        DomainView looked = await(asked, FIRST_CHECK_TIMEOUT, _ -> true);
         return await(
                 looked.object(),
-                patience,
+                timeout,
                 domain -> !domain.phase().equals("Certifying")
                         || !domain.findings().isEmpty());
     }
 
-    /** The last that was seen, when time is up. */
-    private DomainView await(JsonNode written, Duration patience, Predicate<DomainView> isOver) {
+    /** Waits until {@code isOver} holds for the written generation. On timeout, it returns the current state. */
+    private DomainView await(JsonNode written, Duration timeout, Predicate<DomainView> isOver) {
         String name = written.at("/metadata/name").asText();
         long generation = written.at("/metadata/generation").asLong();
         return new ObjectStates(api, ApiPaths.domains(project), name)
                 .await(
-                        patience,
+                        timeout,
                         seen -> seen.filter(each ->
                                         each.at("/status/observedGeneration").asLong() >= generation)
                                 .map(DomainView::new)
@@ -107,7 +107,7 @@ record ProjectDomains(ApiClient api, String project) {
                 .orElseGet(() -> find(name));
     }
 
-    /** Its name. */
+    /** Deletes a domain and returns its normalized name. */
     String remove(String typed) {
         String name = find(typed).name();
         api.delete(path(name));
@@ -127,7 +127,7 @@ record ProjectDomains(ApiClient api, String project) {
                         List.of("statemesh domains list")));
     }
 
-    /** As DNS has it, of what people copy from a browser or a zone file. */
+    /** Converts a name that was copied from a browser or a zone file to its DNS form. */
     static String normal(String typed) {
         String bare = typed.strip().replaceFirst("(?i)^https?://", "").replaceFirst("[./]$", "");
         try {

@@ -17,27 +17,25 @@ import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.Table;
 
 /**
- * What is known of one application or node, as people and scripts see it.
+ * Prints the event history of one application, workload or node.
  *
- * @param name of the subject
- * @param history the History object; missing when nothing is known
+ * @param name the subject's name
+ * @param history the History object, without entries if nothing is recorded
  */
 public record HistoryView(String name, JsonNode history) {
     private static final List<String> FIELDS =
             List.of("first", "last", "count", "warning", "reason", "actor", "about", "message");
 
-    /** The History of a subject; empty when there is none. */
     public static Optional<HistoryView> find(ApiClient api, String namespace, String kind, String name) {
         return api.find(ApiPaths.history(namespace, History.nameOf(kind, name)))
                 .map(object -> new HistoryView(name, object));
     }
 
-    /** For a subject of which nothing is known. */
     public static HistoryView empty(String name) {
         return new HistoryView(name, new ObjectMapper().createObjectNode());
     }
 
-    /** What happened last comes last. */
+    /** Prints the events, oldest first. */
     public void print(Console console, Format format) {
         if (format.isDocument()) {
             console.result(Documents.text(document(), format));

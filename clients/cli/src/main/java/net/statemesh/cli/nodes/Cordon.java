@@ -25,7 +25,7 @@ public final class Cordon extends NodeVerb {
             patch.withObject("/spec").put("unschedulable", true);
             ObjectNode annotations = patch.withObject("/metadata/annotations").put(Annotations.CORDONED_BY, who);
             if (node.has(Annotations.DRAINED_BY)) {
-                // of a drain that kubectl ended: it would begin again
+                // Remove the annotation of a drain that kubectl cancelled, or the drain would start again.
                 annotations.putNull(Annotations.DRAINED_BY);
             }
         }

@@ -11,7 +11,7 @@ import net.statemesh.cli.client.ApiClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code node drain}: cordons the node; the master then moves each replica, its replacement first. */
+/** {@code node drain} cordons a node. The master then moves each replica, starting its replacement first. */
 @Command(mixinStandardHelpOptions = true)
 public final class Drain extends NodeVerb {
     @Mixin

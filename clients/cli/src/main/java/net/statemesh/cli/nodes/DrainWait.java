@@ -16,7 +16,10 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 
-/** Waits until no replica is left on a node, and volumes can do without it. The master counts them in the node's status, so each move is a change of it. */
+/**
+ * Waits until a node has no replicas and no volume depends on it. Watching the Node is enough, because the master
+ * updates its status after each move.
+ */
 final class DrainWait {
     private static final int MAX_SHOWN = 10;
 
@@ -76,7 +79,7 @@ final class DrainWait {
                         "statemesh node uncordon " + node + " to give up"));
     }
 
-    /** Replacements that do not become ready, and why. */
+    /** Describes an application's replicas that are not ready. */
     private Stream<String> obstacles(String application) {
         return api.find(application).stream()
                 .flatMap(object -> StreamSupport.stream(

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code node history}: when a node was silent, lost, cordoned, drained or back, and who said so. */
+/** {@code node history} lists a node's state changes with their actors. */
 @Command(mixinStandardHelpOptions = true)
 public final class NodeHistory implements Callable<Integer> {
     private static final String KIND = "Node";

@@ -71,13 +71,13 @@ public final class NodeInfo implements Callable<Integer> {
                             ClientErrors.NOT_FOUND,
                             fitting.isEmpty()
                                     ? "There is no node '" + name + "'."
-                                    : "'" + name + "' fits " + fitting.size() + " nodes.",
+                                    : "'" + name + "' matches " + fitting.size() + " nodes.",
                             Nearest.didYouMean(name, names),
                             List.of("statemesh node list"));
                 });
     }
 
-    /** What its status does not say in one word. */
+    /** Returns lines that explain the node's health and its cordon or drain. */
     static List<String> lifeAndUse(NodeView node) {
         List<String> lines = new ArrayList<>();
         switch (node.life()) {

@@ -9,10 +9,10 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 
 /**
- * What runs on a node.
+ * The pods on a node that have not succeeded or failed.
  *
- * @param replicas pods of applications that have not ended
- * @param others names of all other pods that have not ended
+ * @param replicas the pods of applications
+ * @param others the names of all other pods
  */
 record NodeReplicas(List<JsonNode> replicas, List<String> others) {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
@@ -33,7 +33,7 @@ record NodeReplicas(List<JsonNode> replicas, List<String> others) {
         return replicas.stream().map(NodeReplicas::name).toList();
     }
 
-    /** {@code 2 replicas left: a, b}. */
+    /** Returns a text such as {@code 2 replicas left: a, b}. */
     String left() {
         return switch (replicas.size()) {
             case 0 -> "no replicas left";

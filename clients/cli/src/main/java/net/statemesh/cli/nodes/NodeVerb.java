@@ -13,7 +13,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** What the verbs that change one node have in common. */
+/** The base of commands that patch one node. */
 abstract class NodeVerb implements Callable<Integer> {
     private final Session session;
 
@@ -27,10 +27,10 @@ abstract class NodeVerb implements Callable<Integer> {
         this.session = session;
     }
 
-    /** A merge patch; empty when all is so already. */
+    /** Returns a merge patch, or an empty object if nothing would change. */
     abstract ObjectNode patchOf(NodeView node, String who);
 
-    /** Prints what became of it, or waits for it. */
+    /** Reports or waits for the outcome, and returns the document for JSON and YAML output. */
     abstract ObjectNode finish(ApiClient api, NodeView node, boolean changed);
 
     final Session session() {

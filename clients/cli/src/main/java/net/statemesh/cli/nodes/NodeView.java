@@ -11,13 +11,13 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
 
-/** What people see of a node. */
+/** The fields of a Node that commands display. */
 record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
     static NodeView of(JsonNode object) {
         return new NodeView(object.at("/metadata/name").asText(), object, NodeLife.of(object), NodeUse.of(object));
     }
 
-    /** {@code Ready}, {@code NotReady} or {@code Unknown}, and {@code cordoned}. */
+    /** Returns {@code Ready}, {@code NotReady} or {@code Unknown}, followed by {@code ,cordoned} if that applies. */
     String status() {
         String status = switch (life) {
             case READY -> "Ready";
@@ -27,7 +27,7 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
         return use.isOpen() ? status : status + ",cordoned";
     }
 
-    /** What the master has said on it about the chain's election. */
+    /** Returns the election status from the node's Elected condition. */
     Seat.State seat() {
         return object.at("/status/conditions")
                 .valueStream()
@@ -38,7 +38,7 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
                 .orElse(Seat.State.NO_ELECTIONS);
     }
 
-    /** The same with what keeps work away by the chain's word. */
+    /** Returns {@link #status}, with {@code ,jailed} or {@code ,unelected} if the election keeps work off the node. */
     String statusAndSeat() {
         return status() + (seat().takesWork() ? "" : seat() == Seat.State.JAILED ? ",jailed" : ",unelected");
     }
@@ -71,7 +71,7 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
         return value.isEmpty() ? "-" : value;
     }
 
-    /** Whether somebody's cordon or drain is written on it, be it one that kubectl ended and left behind. */
+    /** Whether the node has an annotation, which may be left over from a cordon or drain that kubectl cancelled. */
     boolean has(String annotation) {
         return object.at("/metadata/annotations").has(annotation);
     }

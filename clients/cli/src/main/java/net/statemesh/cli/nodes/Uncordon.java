@@ -7,7 +7,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import picocli.CommandLine.Command;
 
-/** {@code node uncordon}: ends a drain, too. Replicas that were moved away stay where they are. */
+/** {@code node uncordon} also cancels a drain. Replicas that were moved do not return. */
 @Command(mixinStandardHelpOptions = true)
 public final class Uncordon extends NodeVerb {
     public Uncordon(Session session) {
@@ -28,7 +28,7 @@ public final class Uncordon extends NodeVerb {
 
     @Override
     ObjectNode finish(ApiClient api, NodeView node, boolean changed) {
-        session().console().progress(node.name() + "  " + (changed ? "" : "unchanged: ") + "takes new replicas");
+        session().console().progress(node.name() + "  " + (changed ? "" : "unchanged: ") + "accepts new replicas");
         return node.document();
     }
 }

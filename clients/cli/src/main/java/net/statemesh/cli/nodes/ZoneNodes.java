@@ -5,7 +5,7 @@ import java.util.List;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 
-/** The nodes of the zone: its cluster may have others. */
+/** Lists the nodes that match the zone's node selector. The cluster may have others. */
 public final class ZoneNodes {
     private ZoneNodes() {}
 

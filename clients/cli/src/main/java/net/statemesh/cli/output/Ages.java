@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Durations as kubectl shortens them: {@code 42s}, {@code 5m3s}, {@code 2h}, {@code 3d4h}. */
+/** Formats durations as kubectl does: {@code 42s}, {@code 5m3s}, {@code 3d4h}. */
 public final class Ages {
     private static final long MINUTE = 60;
     private static final long HOUR = 60 * MINUTE;
@@ -14,7 +14,7 @@ public final class Ages {
 
     private Ages() {}
 
-    /** Time since an RFC 3339 instant; {@code -} when there is none. */
+    /** Formats the time since an RFC 3339 instant, or returns {@code -} for an empty one. */
     public static String since(String instant, Instant now) {
         if (instant.isEmpty()) {
             return "-";

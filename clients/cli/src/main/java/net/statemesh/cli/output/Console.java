@@ -16,7 +16,7 @@ public final class Console {
     private final boolean quiet;
     private final boolean live;
 
-    /** {@code live}: progress goes to a terminal, so that lines can be drawn anew. */
+    /** Creates a console. {@code live} says that progress goes to a terminal, where lines can be redrawn. */
     public Console(PrintStream out, PrintStream err, boolean colours, boolean quiet, boolean live) {
         this.out = out;
         this.err = err;
@@ -25,12 +25,11 @@ public final class Console {
         this.live = live && !quiet;
     }
 
-    /** One line of the result. */
     public void result(String line) {
         out.println(line);
     }
 
-    /** One line about something under way; silent with {@code --quiet}. */
+    /** Prints a progress line, unless {@code --quiet} is set. */
     public void progress(String line) {
         if (!quiet) {
             err.println(line);
@@ -38,12 +37,11 @@ public final class Console {
         }
     }
 
-    /** One thing that became true: {@code ✓ what}. */
+    /** Prints a completed step as a progress line with a check mark. */
     public void done(String line) {
         progress("  " + (colours ? GREEN + "✓" + PLAIN : "✓") + " " + line);
     }
 
-    /** Dimmed where colours are welcome. */
     public String dim(String text) {
         return colours ? DIM + text + PLAIN : text;
     }
@@ -57,7 +55,7 @@ public final class Console {
         return live;
     }
 
-    /** Puts {@code lines} in place of the last {@code previous} lines of progress. */
+    /** Replaces the last {@code previous} progress lines with {@code lines}. */
     public void redraw(int previous, List<String> lines) {
         StringBuilder text = new StringBuilder();
         if (previous > 0) {

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import net.statemesh.cli.yaml.YamlText;
 
-/** JSON trees as text for programs. */
+/** Formats JSON trees as JSON or YAML. */
 public final class Documents {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Documents() {}
 
-    /** One document without a line break at its end. */
+    /** Returns the document without a trailing line break. */
     public static String text(JsonNode document, Format format) {
         return format == Format.YAML ? YamlText.of(document) : json(document);
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.error.StateMeshException;
 
-/** How a failure looks: code and sentence, evidence, what to try. */
+/** Formats an error with its code, message, evidence and next steps. */
 public final class ErrorPage {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RED = "\u001B[31m";
@@ -16,7 +16,7 @@ public final class ErrorPage {
 
     private ErrorPage() {}
 
-    /** For people; ends with a line break. */
+    /** Returns the text form, with a trailing line break. */
     public static String text(StateMeshException problem, boolean colours) {
         StringBuilder page = new StringBuilder();
         page.append(colours ? RED + BOLD + "error" + PLAIN : "error");
@@ -31,7 +31,7 @@ public final class ErrorPage {
         return page.toString();
     }
 
-    /** For programs: {@code {"error":{"code","message","evidence","next","exitCode"}}}. */
+    /** Returns the JSON form: {@code {"error":{"code","message","evidence","next","exitCode"}}}. */
     public static String json(StateMeshException problem) {
         ObjectNode root = JSON.createObjectNode();
         ObjectNode error = root.putObject("error");

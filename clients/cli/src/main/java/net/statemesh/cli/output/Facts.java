@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.output;
 
-/** Lines of a name and what there is to say of it. */
+/** Prints aligned lines of a label and a value. */
 public record Facts(Console console) {
     private static final int NAME_WIDTH = 13;
 

@@ -11,7 +11,7 @@ public enum Format {
     YAML,
     NAME;
 
-    /** Whether standard output belongs to one document that programs read. */
+    /** Whether standard output must contain only one machine-readable document. */
     public boolean isDocument() {
         return this == JSON || this == YAML;
     }

@@ -7,17 +7,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.List;
 import java.util.function.Function;
 
-/** A list of things in any format: columns, or one document. */
+/** Prints a list of items in any {@link Format}. */
 public final class Listing<T> {
     private final List<Column<T>> columns;
     private final Function<T, String> name;
     private final Function<T, JsonNode> document;
 
-    /**
-     * One column.
-     *
-     * @param wide only with {@code -o wide}
-     */
+    /** A table column. A {@code wide} one appears only with {@code -o wide}. */
     public record Column<T>(String heading, boolean wide, Function<T, String> cell) {
         public static <T> Column<T> of(String heading, Function<T, String> cell) {
             return new Column<>(heading, false, cell);
@@ -34,7 +30,7 @@ public final class Listing<T> {
         this.document = document;
     }
 
-    /** Prints the items; {@code nothing} is said instead of an empty table. */
+    /** Prints the items. The message {@code nothing} replaces an empty table. */
     public void print(List<T> items, Format format, Console console, String nothing) {
         switch (format) {
             case JSON, YAML -> {
@@ -53,7 +49,7 @@ public final class Listing<T> {
         }
     }
 
-    /** The lines of the table, its heading first. */
+    /** Returns the table's lines, starting with the headings. */
     public List<String> table(List<T> items, boolean wide) {
         List<Column<T>> shown =
                 columns.stream().filter(column -> wide || !column.wide()).toList();

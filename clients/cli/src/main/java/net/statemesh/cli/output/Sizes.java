@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Locale;
 import net.statemesh.api.Quantities;
 
-/** Amounts of memory in the binary unit that reads best. */
+/** Formats byte counts in binary units. */
 public final class Sizes {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
 
     private Sizes() {}
 
-    /** {@code 24589344Ki} to {@code 23.5 GiB}; what is no quantity stays. */
+    /** Formats a Kubernetes quantity. Other text is returned unchanged. */
     public static String binary(String quantity) {
         try {
             return binary(Quantities.bytes(new Quantity(quantity)));
@@ -20,7 +20,7 @@ public final class Sizes {
         }
     }
 
-    /** {@code 25179487744} to {@code 23 GiB}. */
+    /** Formats {@code 25179487744} as {@code 23 GiB}. */
     public static String binary(long bytes) {
         double value = bytes;
         int unit = 0;

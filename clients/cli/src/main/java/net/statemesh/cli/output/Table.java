@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Text in columns, two spaces apart. */
+/** Aligns text in columns, two spaces apart. */
 public final class Table {
-    /** Width that a listing fits unless {@code -o wide} was asked for. */
+    /** The width limit of a listing without {@code -o wide}. */
     public static final int MAX_COLUMNS = 100;
 
     private static final String GAP = "  ";
@@ -29,7 +29,7 @@ public final class Table {
         return this;
     }
 
-    /** Lines without trailing blanks; the widest columns are cut where the whole is wider than {@code maxColumns}. */
+    /** Returns the lines without trailing spaces, truncating the widest columns to fit {@code maxColumns}. */
     public List<String> lines(int maxColumns) {
         int[] widths = widths(maxColumns);
         return rows.stream().map(row -> line(row, widths)).toList();

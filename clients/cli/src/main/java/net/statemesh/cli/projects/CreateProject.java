@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code projects create}: makes a project or changes what is given of an existing one. */
+/** {@code projects create} creates a project, or updates the given settings of an existing one. */
 @Command(mixinStandardHelpOptions = true)
 public final class CreateProject implements Callable<Integer> {
     private final Session session;

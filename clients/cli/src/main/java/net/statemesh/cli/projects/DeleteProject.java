@@ -44,7 +44,7 @@ public final class DeleteProject implements Callable<Integer> {
         if (name.equals(SystemNames.DEFAULT_PROJECT)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "Project 'default' is part of every zone and stays.",
+                    "Project 'default' is part of every zone and cannot be deleted.",
                     List.of(),
                     List.of("statemesh apps delete NAME… --project default"));
         }

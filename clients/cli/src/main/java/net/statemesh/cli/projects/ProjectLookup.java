@@ -8,11 +8,11 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.SelfReviews;
 
-/** Whether a project is there. */
+/** Looks up the projects and applications that the caller can see. */
 public final class ProjectLookup {
     private ProjectLookup() {}
 
-    /** Throws an error with the nearest name where there is no such project. */
+    /** Throws, suggesting a similar name, if the project does not exist. */
     public static void require(ApiClient api, String name) {
         Projects.require(api, name);
     }

@@ -12,7 +12,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 
-/** Waits for the master to do what a project asks for. */
+/** Waits for the master to reconcile a project. */
 final class ProjectWait {
     private final ApiClient api;
 
@@ -20,7 +20,7 @@ final class ProjectWait {
         this.api = api;
     }
 
-    /** Until its namespace, quota and rights exist. */
+    /** Waits until the project's namespace, quota and RBAC permissions exist. */
     JsonNode ready(String name, Duration timeout) {
         return await(name, timeout, "Ready", project -> {
             JsonNode there = project.orElseThrow(() -> new StateMeshException(
@@ -29,7 +29,7 @@ final class ProjectWait {
         });
     }
 
-    /** Until nothing of it is left. */
+    /** Waits until the Project no longer exists. */
     void gone(String name, Duration timeout) {
         await(name, timeout, "gone", project -> project.isEmpty() ? Optional.of(true) : Optional.empty());
     }
@@ -49,7 +49,7 @@ final class ProjectWait {
         return new StateMeshException(
                 ProjectErrors.TIMEOUT,
                 "Project '" + name + "' is not " + wanted + " after " + timeout.toSeconds() + " s.",
-                List.of("its phase is " + (phase.isEmpty() ? "unknown: the master has not looked at it" : phase)),
+                List.of("its phase is " + (phase.isEmpty() ? "unknown: the master has not processed it yet" : phase)),
                 List.of("statemesh status", "statemesh projects list"));
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Verbs for projects. */
+/** The {@code statemesh projects} commands. */
 @NullMarked
 package net.statemesh.cli.projects;
 

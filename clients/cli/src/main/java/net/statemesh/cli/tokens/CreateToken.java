@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tokens create}: standard output has the token and nothing else. */
+/** {@code tokens create} issues a deploy token, and prints only the token to standard output. */
 @Command(mixinStandardHelpOptions = true)
 public final class CreateToken implements Callable<Integer> {
     private final Session session;

@@ -34,7 +34,7 @@ public final class RevokeToken implements Callable<Integer> {
             Tokens tokens = new Tokens(api, project.name(session));
             List<String> names = tokens.all().stream().map(Tokens.Known::name).toList();
             if (!names.contains(name)) {
-                // a mistyped name must not look like a token that is harmless now
+                // A mistyped name must not look like a successful revocation.
                 throw new StateMeshException(
                         ClientErrors.NOT_FOUND,
                         "There is no token '" + name + "' in project '" + tokens.project() + "'.",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Deploy tokens: making, listing and revoking them. */
+/** The commands that create, list and revoke deploy tokens. */
 @NullMarked
 package net.statemesh.cli.tokens;
 

@@ -12,7 +12,7 @@ import net.statemesh.vdf.CheckpointException;
 import net.statemesh.vdf.Evaluation;
 import net.statemesh.vdf.Statement;
 
-/** Where a half-done evaluation waits; replaced in one go, so that no crash leaves half of it. */
+/** Stores an unfinished VDF evaluation. The file is replaced atomically, so that a crash cannot corrupt it. */
 final class CheckpointFile {
     private final Path path;
 
@@ -24,7 +24,7 @@ final class CheckpointFile {
         return path;
     }
 
-    /** Goes on from the file if it is there, else starts anew. */
+    /** Resumes from the file if it exists, and otherwise starts a new evaluation. */
     Evaluation open(Statement statement, Backend backend) {
         if (!Files.exists(path)) {
             return Evaluation.start(statement, backend);
@@ -55,7 +55,7 @@ final class CheckpointFile {
         }
     }
 
-    /** Writes a file in one go. */
+    /** Writes a file atomically. */
     static void write(Path path, byte[] bytes) {
         try {
             AtomicFile.replace(path, file -> file.write(bytes));

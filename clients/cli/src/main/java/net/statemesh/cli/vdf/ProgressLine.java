@@ -4,7 +4,7 @@ package net.statemesh.cli.vdf;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Progress on standard error: one line that is redrawn on a terminal, a plain line for every tenth otherwise. */
+/** Shows progress on standard error: a redrawn line on a terminal, and otherwise one line for every 10 %. */
 final class ProgressLine {
     private static final int BAR_WIDTH = 30;
     private static final double TENTH = 0.1;
@@ -20,7 +20,6 @@ final class ProgressLine {
         this.quiet = quiet;
     }
 
-    /** Shows {@code fraction} of {@code what} done. */
     void show(String what, double fraction, String rest) {
         if (quiet) {
             return;
@@ -37,7 +36,7 @@ final class ProgressLine {
         }
     }
 
-    /** Leaves the line, so that what follows has its own. */
+    /** Clears the line for the output that follows. */
     void end() {
         if (terminal && !quiet) {
             err.print("\r\u001B[K");

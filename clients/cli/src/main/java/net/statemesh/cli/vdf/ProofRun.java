@@ -10,11 +10,14 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.vdf.Evaluation;
 import net.statemesh.vdf.ProofGeneration;
 
-/** Evaluates and proves in short steps; between two of them it shows progress, keeps a checkpoint, or stops when asked to. */
+/**
+ * Evaluates and proves a VDF in short steps. Between steps it shows progress and checks for a stop request, and during
+ * the evaluation it saves a checkpoint every minute.
+ */
 final class ProofRun {
     private static final long CHECKPOINT_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long SHOW_NANOS = Duration.ofMillis(200).toNanos();
-    /** Before that the rate is that of a cold compiler and says nothing. */
+    /** The rate is hidden during JIT warm-up, when it would be misleading. */
     private static final long WARM_UP_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FIRST_STEP = 64;
@@ -34,9 +37,9 @@ final class ProofRun {
     }
 
     /**
-     * The finished proof.
+     * Computes the proof.
      *
-     * @throws StateMeshException INTERRUPTED when asked to stop; the checkpoint is on disk then
+     * @throws StateMeshException with INTERRUPTED after saving a checkpoint, if a stop was requested
      */
     byte[] proof(Evaluation evaluation) {
         evaluate(evaluation);

@@ -69,7 +69,7 @@ final class ProveCommand implements Callable<Integer> {
         if (evaluation.position() > 0) {
             session.console()
                     .progress(String.format(
-                            Locale.ROOT, "going on from %,d squarings in %s", evaluation.position(), file.path()));
+                            Locale.ROOT, "resuming from %,d squarings in %s", evaluation.position(), file.path()));
         }
         session.console()
                 .progress(String.format(
@@ -83,7 +83,7 @@ final class ProveCommand implements Callable<Integer> {
         }
     }
 
-    /** A stop is reported here: the process ends as soon as the request is closed, before anybody else could report it. */
+    /** Reports a stop here, because the process exits as soon as the {@link StopRequest} is closed. */
     private int proveUnlessStopped(Evaluation evaluation, CheckpointFile file, ProofRun run) {
         try {
             prove(evaluation, file, run);

@@ -9,7 +9,7 @@ import net.statemesh.vdf.Discriminant;
 import net.statemesh.vdf.Statement;
 import picocli.CommandLine.Option;
 
-/** Mixin: what is to be proved or verified. */
+/** Mixin for the statement to prove or verify. */
 final class StatementOptions {
     private static final String HEX_PREFIX = "0x";
 
@@ -37,7 +37,7 @@ final class StatementOptions {
             description = "Key that claims the proof: text, or bytes as 0x… (default: ${DEFAULT-VALUE}).")
     private String key = "";
 
-    /** The discriminant's generator, squared so often, claimed by the key. */
+    /** Returns the statement about the discriminant's generator, bound to the key. */
     Statement statement() {
         try {
             Discriminant discriminant = Discriminant.fromSeed(bytes("--seed", seed), bits);

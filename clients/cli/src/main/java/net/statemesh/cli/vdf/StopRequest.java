@@ -5,7 +5,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Ctrl-C or a polite kill, noticed by the work, which then has some seconds to put its checkpoint down. */
+/**
+ * Turns SIGINT or SIGTERM into a flag that the computation polls. Its shutdown hook delays the exit for up to 20 s, so
+ * that a checkpoint can be saved.
+ */
 final class StopRequest implements BooleanSupplier, AutoCloseable {
     private static final long GRACE_SECONDS = 20;
 
@@ -22,7 +25,7 @@ final class StopRequest implements BooleanSupplier, AutoCloseable {
         return stopped;
     }
 
-    /** The work is over, with or without a result. */
+    /** Signals that the computation has finished, which lets a pending shutdown continue. */
     @Override
     public void close() {
         finished.countDown();
@@ -30,7 +33,7 @@ final class StopRequest implements BooleanSupplier, AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException e) {
-                return; // the process is ending: the hook runs and finds the work finished
+                return; // The JVM is shutting down, and the hook will not block.
             }
         }
     }
@@ -39,7 +42,7 @@ final class StopRequest implements BooleanSupplier, AutoCloseable {
         stopped = true;
         try {
             if (!finished.await(GRACE_SECONDS, TimeUnit.SECONDS)) {
-                return; // the last periodic checkpoint stays
+                return; // The last periodic checkpoint remains.
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

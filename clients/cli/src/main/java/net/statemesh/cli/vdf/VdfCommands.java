@@ -3,7 +3,7 @@ package net.statemesh.cli.vdf;
 
 import net.statemesh.cli.CommandEntry;
 
-/** The noun {@code vdf}. */
+/** The group {@code vdf}. */
 public final class VdfCommands {
     private VdfCommands() {}
 

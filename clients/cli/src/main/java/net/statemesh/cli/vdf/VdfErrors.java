@@ -4,7 +4,7 @@ package net.statemesh.cli.vdf;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** What can go wrong with proofs on the command line. */
+/** The error codes of the {@code vdf} commands. */
 final class VdfErrors {
     /** Seed, bits, squarings or key are out of range. */
     static final ErrorCode STATEMENT = new ErrorCode("SM-VDF-001", ErrorKind.USER);
@@ -14,11 +14,11 @@ final class VdfErrors {
     static final ErrorCode CHECKPOINT = new ErrorCode("SM-VDF-003", ErrorKind.USER);
     /** A file cannot be read or written. */
     static final ErrorCode FILE = new ErrorCode("SM-VDF-004", ErrorKind.USER);
-    /** The back end that was asked for is not on this machine. */
+    /** The requested backend is not available on this machine. */
     static final ErrorCode BACKEND = new ErrorCode("SM-VDF-005", ErrorKind.USER);
-    /** The proof just made does not verify: memory or processor are faulty, or the checkpoint was forged. */
+    /** The new proof does not verify: the memory or CPU is faulty, or the checkpoint was forged. */
     static final ErrorCode SELF_CHECK = new ErrorCode("SM-VDF-006", ErrorKind.PLATFORM);
-    /** Stopped before the end on request; a checkpoint is kept. */
+    /** The computation was stopped on request, and a checkpoint was saved. */
     static final ErrorCode INTERRUPTED = new ErrorCode("SM-VDF-007", ErrorKind.TIMEOUT);
 
     private VdfErrors() {}

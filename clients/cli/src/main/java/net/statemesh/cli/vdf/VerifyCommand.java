@@ -84,7 +84,7 @@ final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    /** A proof is short: what is longer than any proof is read no further. */
+    /** Reads at most one byte more than the largest valid proof. */
     private byte[] read() {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(Verifier.MAX_PROOF_BYTES + 1);

@@ -61,7 +61,7 @@ final class DeleteVolume extends VolumeVerb {
         if (!users.isEmpty()) {
             throw VolumeErrors.of(
                     VolumeErrors.IN_USE,
-                    "The application '" + users.getFirst() + "' has the volume '" + name + "'.",
+                    "The application '" + users.getFirst() + "' uses the volume '" + name + "'.",
                     "statemesh apps deploy " + users.getFirst() + " --unmount PATH",
                     "statemesh apps delete " + users.getFirst() + " --volumes");
         }
@@ -69,7 +69,7 @@ final class DeleteVolume extends VolumeVerb {
         if (!pods.isEmpty()) {
             throw VolumeErrors.of(
                     VolumeErrors.IN_USE,
-                    "The pod '" + pods.getFirst() + "' has the volume '" + name + "'.",
+                    "The pod '" + pods.getFirst() + "' uses the volume '" + name + "'.",
                     "delete that pod, or the workload that owns it");
         }
     }

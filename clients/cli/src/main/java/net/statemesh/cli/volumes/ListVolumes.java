@@ -24,7 +24,7 @@ final class ListVolumes extends VolumeVerb {
                                 Column.of("NAME", VolumeView::name),
                                 Column.of("PHASE", VolumeView::phase),
                                 Column.of("SIZE", volume -> Sizes.binary(volume.sizeBytes())),
-                                Column.of("COPIES", VolumeView::copies),
+                                Column.of("REPLICAS", VolumeView::copies),
                                 Column.of(
                                         "USED ON",
                                         volume -> volume.text("/usedOn").isEmpty() ? "-" : volume.text("/usedOn")),

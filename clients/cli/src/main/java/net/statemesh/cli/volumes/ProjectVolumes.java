@@ -28,13 +28,16 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.ObjectStates;
 
-/** The volumes of a project, through the API. */
+/** Manages a project's volumes through their claims and Volume resources. */
 public record ProjectVolumes(ApiClient api, String project) {
     public static List<VolumeView> ofAllProjects(ApiClient api) {
         return new ProjectVolumes(api, "").all();
     }
 
-    /** By name; of one name, the one that is not deleted first, then the newest. */
+    /**
+     * Returns the volumes, sorted by project and name. For equal names, the live volume comes first, and then the
+     * newest.
+     */
     public List<VolumeView> all() {
         Map<String, JsonNode> volumes = new HashMap<>();
         items(ApiPaths.volumes(project))
@@ -57,7 +60,7 @@ public record ProjectVolumes(ApiClient api, String project) {
         return all;
     }
 
-    /** A zone of an earlier version has neither kind. */
+    /** Lists a collection, which is empty if the API reports it as not found. */
     private Stream<JsonNode> items(String path) {
         return api.find(path).stream().flatMap(list -> list.path("items").valueStream());
     }
@@ -71,7 +74,7 @@ public record ProjectVolumes(ApiClient api, String project) {
                 .asText(VolumeNames.idOfClaim(claim.at("/metadata/uid").asText()));
     }
 
-    /** By name or id. */
+    /** Finds a volume by name or ID, including deleted ones. */
     VolumeView find(String name) {
         List<VolumeView> all = all();
         return all.stream()
@@ -94,7 +97,7 @@ public record ProjectVolumes(ApiClient api, String project) {
                         List.of("statemesh volumes list")));
     }
 
-    /** One that is StateMesh's own, and not deleted. */
+    /** Finds a volume that StateMesh's storage provides and that is not deleted. */
     VolumeView findOwn(String name) {
         VolumeView found = find(name);
         if (found.isDeleted()) {
@@ -110,7 +113,7 @@ public record ProjectVolumes(ApiClient api, String project) {
         return found;
     }
 
-    /** On top of what is there at that moment. */
+    /** Patches the current spec, and retries on conflicts. */
     void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
         Conflicts.retry(() -> {
             VolumeView now = findOwn(name);
@@ -121,7 +124,7 @@ public record ProjectVolumes(ApiClient api, String project) {
         });
     }
 
-    /** @param doing completes "The volume is not … after 5 s" */
+    /** Waits for a state, or throws. {@code doing} completes the message "The volume is not … after 5 s". */
     VolumeView await(JsonNode claim, Duration timeout, String doing, Predicate<VolumeView> reached) {
         return watch(claim, timeout, reached).orElseThrow(() -> timedOut(claim, timeout, doing, List.of()));
     }
@@ -151,7 +154,7 @@ public record ProjectVolumes(ApiClient api, String project) {
         StoredCredentials.ofRestores(this).removeIf(key -> key.startsWith(name + "."));
     }
 
-    /** Those of StatefulSets and the like that mount a volume or are about to; replicas of applications are not among them. */
+    /** Returns the active pods that use a volume and belong to no application, such as those of StatefulSets. */
     List<String> podsWith(String name) {
         return items(ApiPaths.pods(project, "!" + Labels.APPLICATION))
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp")
@@ -162,12 +165,12 @@ public record ProjectVolumes(ApiClient api, String project) {
                 .toList();
     }
 
-    /** What only the zone's other objects show: a volume that is not there, or is another application's. */
+    /** Checks that each claimed volume exists or has a size, and that no other application uses it. */
     public List<Violation> check(String application, List<Mounts.Volume> wanted) {
         return new VolumeClaims(api, project).check(application, wanted);
     }
 
-    /** Applications that name it, stopped ones too. */
+    /** Returns the applications that claim a volume, including stopped ones. */
     public List<String> users(String name) {
         return new VolumeClaims(api, project).users(name);
     }
@@ -176,13 +179,13 @@ public record ProjectVolumes(ApiClient api, String project) {
         return VolumeClaims.namedBy(application);
     }
 
-    /** What became of it, for people. */
+    /** Deletes a volume, and returns a message for the user. */
     public String delete(VolumeView volume, boolean purge) {
         if (volume.isOwn()) {
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
             patch.putObject("metadata")
                     .putObject("labels")
-                    .putNull(Labels.APPLICATION); // or its application would get it back
+                    .putNull(Labels.APPLICATION); // Otherwise its application would get it back.
             patch.putObject("spec").put("purge", purge);
             api.mergePatch(ApiPaths.volumes(project) + "/" + volume.id(), patch);
         }

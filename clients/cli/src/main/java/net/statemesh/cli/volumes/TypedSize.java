@@ -10,14 +10,14 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.CliErrors;
 
-/** Sizes of storage as people type them. */
+/** Parses the storage sizes that users type. */
 public final class TypedSize {
     private static final Pattern FORM =
             Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?) ?([MGTPE])(i?)B?", Pattern.CASE_INSENSITIVE);
 
     private TypedSize() {}
 
-    /** A bare number is refused: nobody means ten bytes. */
+    /** Parses a volume size. It rejects a number without a unit, which is unlikely to mean bytes. */
     public static Quantity of(String what, String text) {
         Quantity size = parse(text);
         if (Quantities.bytes(size) == 0 || Quantities.bytes(size) > VolumeNames.MAX_BYTES) {
@@ -26,7 +26,7 @@ public final class TypedSize {
         return size;
     }
 
-    /** For a size with limits of its own, which are quantities such as {@code 64Mi}. */
+    /** Parses a size between two quantities, such as {@code 64Mi}. */
     public static Quantity between(String min, String max, String what, String text) {
         Quantity size = parse(text);
         long bytes = Quantities.bytes(size);

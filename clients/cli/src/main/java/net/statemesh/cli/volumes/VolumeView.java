@@ -27,7 +27,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return volume.at("/metadata/name").asText();
     }
 
-    /** Whether StateMesh's own storage has it. */
+    /** Whether StateMesh's storage provides the volume. */
     public boolean isOwn() {
         return !volume.isMissingNode();
     }
@@ -36,7 +36,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return claim.isMissingNode();
     }
 
-    /** Kubernetes keeps a deleted claim while any pod names it, also one that has ended. */
+    /** Whether the claim is terminating. Kubernetes keeps it while any pod references it, even a finished one. */
     public boolean isGoing() {
         return claim.path("metadata").has("deletionTimestamp");
     }
@@ -47,6 +47,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
                 : status().path("phase").asText(claim.at("/status/phase").asText());
     }
 
+    /** Returns the in-sync and wanted volume replicas, such as {@code 2/3}. */
     public String copies() {
         long whole = status().path("copies")
                 .valueStream()
@@ -139,7 +140,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return volume.path("status");
     }
 
-    /** Of its status. */
+    /** Returns a status field by its JSON pointer. */
     String text(String pointer) {
         return status().at(pointer).asText();
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** {@code statemesh volumes}. */
+/** The {@code statemesh volumes} commands. */
 @NullMarked
 package net.statemesh.cli.volumes;
 

@@ -27,7 +27,7 @@ class ReplicaReasonsTest {
                         "    node-1  not here: cordoned by alice [Cordon]",
                         "    node-2  not here: lack 500m CPU (200m free) [Cpu]",
                         "    to make it fit: needs 300m CPU more on node-2",
-                        "    capacity is being freed on node-2 by ending team/batch-1");
+                        "    capacity is being freed on node-2 by terminating team/batch-1");
     }
 
     @Test

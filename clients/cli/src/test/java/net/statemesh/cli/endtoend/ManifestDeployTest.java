@@ -63,7 +63,7 @@ class ManifestDeployTest extends EndToEndFixture {
                 .contains(
                         "4 mistakes",
                         "all.yaml:3: networkpolicy/old",
-                        "it has it in networking.k8s.io/v1",
+                        "this kind is served in networking.k8s.io/v1",
                         "did you mean 'Service'?",
                         "all.yaml:7: secret/key",
                         "is also at")
@@ -152,13 +152,13 @@ class ManifestDeployTest extends EndToEndFixture {
         assertThat(gone.code()).isEqualTo(2);
         assertThat(gone.err()).contains("SM-ROLLOUT-001", "pod/gone (", "manifest unknown");
         assertThat(apply(POD.formatted("crash", "crash:1"), "--timeout", "1s").err())
-                .contains("is not there after 1 s", "exit code 3");
+                .contains("is not ready after 1 s", "exit code 3");
     }
 
     @Test
     void chartsAndFlagsForComposeFilesAreToldWhatToDo() throws IOException {
         assertThat(apply(POD.formatted("a", "ok:1"), "--profile", "debug").err())
-                .contains("go with a compose file only");
+                .contains("require a compose file");
         Files.writeString(home.resolve("Chart.yaml"), "name: shop");
         assertThat(run("apps", "deploy", "-f", home.toString()).err())
                 .contains("is a Helm chart", "| statemesh deploy -f -");

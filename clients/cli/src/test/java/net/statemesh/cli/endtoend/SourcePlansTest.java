@@ -89,7 +89,7 @@ class SourcePlansTest extends SourcesFixture {
         String path = repository.folder().toString();
         for (String flag : List.of("--no-wait", "--dry-run", "--image=a", "--replica=2")) {
             assertThat(run("apps", "remote", "--path", path, "--", flag).err())
-                    .contains("Accepted after -- are flags of deploy");
+                    .contains("Only deploy flags are accepted after --");
         }
         assertThat(repository.git("remote")).isEmpty();
 
@@ -107,10 +107,10 @@ class SourcePlansTest extends SourcesFixture {
             delimiter = '|',
             value = {
                 "shop --image shop:1 --start-command run|require source code",
-                ". --image shop:1|does not go with --image",
+                ". --image shop:1|cannot be combined with --image",
                 "https://me:hush@127.0.0.1/shop.git|NAME is an address",
                 "shop https://me:hush@127.0.0.1/shop.git|127.0.0.1/shop.git",
-                "PROJECT --target web|do not go with 'package.json'",
+                "PROJECT --target web|cannot be used with 'package.json'",
                 "PROJECT --as go|no project of --as go",
                 "PROJECT --pages ../up|--pages is '../up'",
                 "PROJECT --build-arg UNSET|no variable of that name",

@@ -66,7 +66,7 @@ class UpdateCommandsTest extends EndToEndFixture {
             assertThat(nodeOf("moved")).isNotEqualTo(node);
             assertThat(run("node", "info", node).out()).contains("cordoned", "Drained", "drained by admin");
         } finally {
-            assertThat(run("node", "uncordon", node).err()).contains(node + "  takes new replicas");
+            assertThat(run("node", "uncordon", node).err()).contains(node + "  accepts new replicas");
         }
         assertThat(run("node", "list").out()).doesNotContain("cordoned");
     }
