@@ -4,13 +4,13 @@ package net.statemesh.health.master;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * How suspicious the silence of a node is: the phi of N. Hayashibara, X. Défago, R. Yared and T. Katayama, "The phi accrual failure
- * detector", SRDS 2004. Heartbeats are numbered, so loss and jitter are learnt apart: with a share {@code p} of heartbeats lost and
- * arrivals spread normally around their period, a silence costs each heartbeat that is overdue {@code -log10(p + (1 - p) Q(z))}.
+ * Rates a node's silence with the phi of N. Hayashibara, X. Défago, R. Yared and T. Katayama, "The phi accrual failure
+ * detector", SRDS 2004. Heartbeats are numbered, so loss and jitter are estimated separately. Given a loss rate
+ * {@code p} and normally distributed arrivals, each overdue heartbeat adds {@code -log10(p + (1 - p) Q(z))}.
  */
 final class Arrivals {
     private static final double MIN_LOSS = 0.01;
-    /** More loss is a bad link, which others testify; it must not hide a death. */
+    /** Caps the estimate, so that a lossy link cannot hide a death. */
     private static final double MAX_LOSS = 0.1;
 
     private static final double MIN_DEVIATION_MILLIS = 10;
@@ -25,12 +25,11 @@ final class Arrivals {
     private double varianceMillis2 = MAX_DEVIATION_MILLIS * MAX_DEVIATION_MILLIS / 4;
     private double loss = MIN_LOSS;
 
-    /** Nothing has arrived yet; silence counts from now. */
     Arrivals(long nowMillis) {
         this.lastMillis = nowMillis;
     }
 
-    /** Whether this heartbeat is later than all before. */
+    /** Records a heartbeat. Returns false for a duplicate or reordered one. */
     boolean arrived(long newNumber, long nowMillis) {
         if (newNumber <= number) {
             return false;
@@ -54,8 +53,7 @@ final class Arrivals {
         periodMillis += PERIOD_WEIGHT * (Math.clamp(each, periodMillis / 2, periodMillis * 2) - periodMillis);
     }
 
-    /** The master was not there to hear. */
-    void excuse(long millis, long nowMillis) {
+    void discountPause(long millis, long nowMillis) {
         lastMillis = Math.min(nowMillis, lastMillis + millis);
     }
 
@@ -63,7 +61,7 @@ final class Arrivals {
         return lastMillis;
     }
 
-    /** 0 for none, 4 for one chance in ten thousand that the node lives; grows with the silence. */
+    /** Returns the suspicion level. At 4, such a silence is harmless once in 10,000 times. */
     double phi(long nowMillis) {
         double p = Math.clamp(loss, MIN_LOSS, MAX_LOSS);
         double deviation = Math.clamp(Math.sqrt(varianceMillis2), MIN_DEVIATION_MILLIS, MAX_DEVIATION_MILLIS);
@@ -80,7 +78,7 @@ final class Arrivals {
         return phi;
     }
 
-    /** Of the standard normal distribution, by its logistic approximation (error below 0.00014). */
+    /** Approximates the standard normal tail Q(z) logistically (error below 0.00014). */
     private static double upperTail(double z) {
         return 1 / (1 + Math.exp(z * (1.5976 + 0.070566 * z * z)));
     }

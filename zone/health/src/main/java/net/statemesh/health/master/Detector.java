@@ -12,14 +12,23 @@ import net.statemesh.health.protocol.Message;
 import net.statemesh.health.protocol.Sighting;
 
 /**
- * Decides who is dead. A node whose heartbeats stay out is suspected; then others are asked, and only if none of them reaches it either,
- * and the master still has fresh evidence of at least half of the zone, it is called dead.
+ * The failure detector, which maintains each node's {@link Standing}.
+ *
+ * <p>A node becomes a suspect when its silence exceeds both a minimum and a phi threshold. Unless a peer has just
+ * reached it, a {@link ProbeRound} asks its neighbours to probe it. It is declared dead only if no witness reaches it
+ * and at least half of the live nodes were recently reached. Otherwise the master's own network may have failed, so
+ * death verdicts are withheld.
+ *
+ * <p>Witnesses that reach the agent, or only the machine, lead to {@code LINK_CUT} or {@code AGENT_AWAY} after a grace
+ * period. Only direct heartbeats make a node {@code ALIVE}.
+ *
+ * <p>The detector has no clock or threads; {@link ZoneHealth} drives it from one thread.
  */
 final class Detector {
-    /** Suspects beyond these wait. */
+    /** Limits concurrent probe rounds. */
     private static final int MAX_ROUNDS = 1_024;
 
-    private final Map<Integer, Subject> subjects = new LinkedHashMap<>();
+    private final Map<Integer, TrackedNode> subjects = new LinkedHashMap<>();
     private final IntFunction<List<Integer>> neighbours;
     private final Outbox outbox;
     private final Consumer<Verdict> verdicts;
@@ -27,8 +36,10 @@ final class Detector {
     private boolean withheld;
 
     /**
-     * @param firstRound rounds are counted from here; above all of earlier masters
-     * @param neighbours those who know a node and can be asked about it
+     * Creates a detector.
+     *
+     * @param firstRound must exceed the round numbers of all earlier masters
+     * @param neighbours returns a node's possible witnesses
      */
     Detector(long firstRound, IntFunction<List<Integer>> neighbours, Outbox outbox, Consumer<Verdict> verdicts) {
         this.lastRound = firstRound;
@@ -38,7 +49,7 @@ final class Detector {
     }
 
     void track(int node, Standing known, long nowMillis) {
-        subjects.putIfAbsent(node, new Subject(node, known, nowMillis));
+        subjects.putIfAbsent(node, new TrackedNode(node, known, nowMillis));
     }
 
     void forget(int node) {
@@ -46,19 +57,19 @@ final class Detector {
     }
 
     Standing standing(int node) {
-        Subject subject = subjects.get(node);
+        TrackedNode subject = subjects.get(node);
         return subject == null ? Standing.NEW : subject.standing;
     }
 
     void restarted(int node, long nowMillis) {
-        Subject subject = subjects.get(node);
+        TrackedNode subject = subjects.get(node);
         if (subject != null) {
             subject.restarted(nowMillis);
         }
     }
 
     void heartbeat(int node, Message.Heartbeat heartbeat, long nowMillis) {
-        Subject subject = subjects.get(node);
+        TrackedNode subject = subjects.get(node);
         if (subject == null) {
             return;
         }
@@ -69,7 +80,7 @@ final class Detector {
             outbox.send(new Message.Ping(nowMillis), node);
         }
         for (Sighting sighting : heartbeat.sightings()) {
-            Subject seen = subjects.get(sighting.node());
+            TrackedNode seen = subjects.get(sighting.node());
             if (seen != null && seen.counts()) {
                 seen.agentReached(nowMillis - sighting.ageMillis());
             }
@@ -77,15 +88,15 @@ final class Detector {
     }
 
     void pingAnswered(int node, long sentMillis, long nowMillis) {
-        Subject subject = subjects.get(node);
+        TrackedNode subject = subjects.get(node);
         if (subject != null) {
             subject.roundTrips.record(nowMillis - sentMillis);
         }
     }
 
     void report(int witness, Message.ProbeReport report, long nowMillis) {
-        Subject subject = subjects.get(report.target());
-        Round round = subject == null ? null : subject.round;
+        TrackedNode subject = subjects.get(report.target());
+        ProbeRound round = subject == null ? null : subject.round;
         if (subject == null
                 || round == null
                 || round.number() != report.round()
@@ -99,20 +110,19 @@ final class Detector {
         }
     }
 
-    /** The master was not there to hear for so long. */
-    void excuse(long millis, long nowMillis) {
-        subjects.values().forEach(subject -> subject.excuse(millis, nowMillis));
+    void discountPause(long millis, long nowMillis) {
+        subjects.values().forEach(subject -> subject.discountPause(millis, nowMillis));
     }
 
     void tick(long nowMillis) {
-        List<Subject> suspects = new ArrayList<>();
+        List<TrackedNode> suspects = new ArrayList<>();
         int rounds = 0;
-        for (Subject subject : subjects.values()) {
+        for (TrackedNode subject : subjects.values()) {
             if (!subject.counts()) {
                 continue;
             }
             settle(subject, nowMillis);
-            if (!subject.questionable(nowMillis)) {
+            if (!subject.needsProbing(nowMillis)) {
                 subject.round = null;
             } else if (subject.round != null || rounds < MAX_ROUNDS) {
                 rounds++;
@@ -126,26 +136,26 @@ final class Detector {
         consider(suspects, nowMillis);
     }
 
-    private void settle(Subject subject, long nowMillis) {
-        Standing evident = subject.evident(nowMillis);
-        if (evident != subject.standing) {
-            judge(subject, evident, List.of(), nowMillis);
+    private void settle(TrackedNode subject, long nowMillis) {
+        Standing evidentStanding = subject.evidentStanding(nowMillis);
+        if (evidentStanding != subject.standing) {
+            judge(subject, evidentStanding, List.of(), nowMillis);
         }
     }
 
-    private void consider(List<Subject> suspects, long nowMillis) {
+    private void consider(List<TrackedNode> suspects, long nowMillis) {
         int members = 0;
         int heard = 0;
-        for (Subject subject : subjects.values()) {
+        for (TrackedNode subject : subjects.values()) {
             members += subject.counts() ? 1 : 0;
             heard += subject.counts() && subject.fresh(nowMillis) ? 1 : 0;
         }
         withhold(2 * heard < members, heard, members);
         IntPredicate canTestify = node -> canTestify(node, nowMillis);
-        for (Subject suspect : suspects) {
-            Round round = suspect.round;
-            if (round != null && round.condemns(canTestify, nowMillis)) {
-                condemn(suspect, round, nowMillis);
+        for (TrackedNode suspect : suspects) {
+            ProbeRound round = suspect.round;
+            if (round != null && round.provesDeath(canTestify, nowMillis)) {
+                declareDead(suspect, round, nowMillis);
             } else if (round == null || round.over(nowMillis)) {
                 begin(suspect, nowMillis);
             } else {
@@ -154,7 +164,7 @@ final class Detector {
         }
     }
 
-    private void condemn(Subject suspect, Round round, long nowMillis) {
+    private void declareDead(TrackedNode suspect, ProbeRound round, long nowMillis) {
         if (withheld) {
             if (round.over(nowMillis)) {
                 begin(suspect, nowMillis);
@@ -165,18 +175,18 @@ final class Detector {
         suspect.died();
     }
 
-    private void begin(Subject suspect, long nowMillis) {
-        Round round = new Round(++lastRound, nowMillis);
+    private void begin(TrackedNode suspect, long nowMillis) {
+        ProbeRound round = new ProbeRound(++lastRound, nowMillis);
         suspect.round = round;
         ask(suspect, round, nowMillis);
     }
 
     private boolean canTestify(int node, long nowMillis) {
-        Subject witness = subjects.get(node);
+        TrackedNode witness = subjects.get(node);
         return witness != null && witness.canTestify(nowMillis);
     }
 
-    private void ask(Subject suspect, Round round, long nowMillis) {
+    private void ask(TrackedNode suspect, ProbeRound round, long nowMillis) {
         IntPredicate canTestify = node -> canTestify(node, nowMillis);
         if (!round.asks(canTestify, nowMillis)) {
             return;
@@ -186,7 +196,7 @@ final class Detector {
         }
     }
 
-    private void judge(Subject subject, Standing standing, List<Testimony> testimonies, long nowMillis) {
+    private void judge(TrackedNode subject, Standing standing, List<Testimony> testimonies, long nowMillis) {
         Verdict verdict = new Verdict(
                 subject.node,
                 subject.standing,

@@ -10,18 +10,18 @@ import net.statemesh.health.protocol.Timing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows when a dead node has certainly let go of what only it may hold: when in every group that may have granted its lease so many
- * watchers grant nothing more that the others are no majority with it, and the last lease from before has run out. A watcher grants
- * nothing more once it confirms an assignment without the node, or is fenced itself.
+ * Determines when a dead node has certainly released its exclusive resources. In every group that may grant its lease,
+ * so many watchers must have stopped granting that the rest and the node are not a majority. Then the last lease must
+ * expire. A watcher has stopped once it confirms an assignment without the node, or is itself fenced.
  */
 final class Fencing {
     private static final long NEVER = Long.MAX_VALUE;
 
     private static final class Pending {
         private final List<Group> groups;
-        /** By watcher: the version by which it has stopped. */
+        /** The assignment version that each watcher must confirm. */
         private final Map<Integer, Long> stopsWith = new HashMap<>();
-        /** By watcher: when that was certain. */
+        /** When each watcher had certainly stopped granting. */
         private final Map<Integer, Long> stoppedMillis = new HashMap<>();
 
         private Pending(List<Group> groups) {
@@ -31,7 +31,7 @@ final class Fencing {
 
     private final Map<Integer, Pending> pending = new LinkedHashMap<>();
     private final Map<Integer, Long> fencedMillis = new HashMap<>();
-    /** By node: when the master, or a group that no longer counts, may have granted a lease last. */
+    /** Each node's last possible grant from the master or a superseded group. */
     private final Map<Integer, Long> lastGrantMillis = new HashMap<>();
 
     private final long startMillis;
@@ -44,7 +44,7 @@ final class Fencing {
         lastGrantMillis.put(node, nowMillis);
     }
 
-    /** The node left the ring, and the assignments without it have been made. */
+    /** Starts fencing. The assignments without the node must already be published. */
     void begin(Watch watch, Watches watches, long nowMillis) {
         Pending started = new Pending(watch.groups());
         for (Group group : started.groups) {
@@ -62,7 +62,7 @@ final class Fencing {
         pending.put(watch.node, started);
     }
 
-    /** The node is back. */
+    /** Cancels fencing for a node that has returned. */
     void end(int node) {
         pending.remove(node);
         fencedMillis.remove(node);
@@ -77,7 +77,6 @@ final class Fencing {
         return pending.containsKey(node);
     }
 
-    /** A node keeps to this version from now on. */
     void confirmed(int watcher, long version, long nowMillis) {
         for (Pending each : pending.values()) {
             Long stopsWith = each.stopsWith.get(watcher);
@@ -87,7 +86,7 @@ final class Fencing {
         }
     }
 
-    /** Nodes that are certainly fenced since the last call. */
+    /** Returns the newly fenced nodes. */
     List<Integer> tick(long nowMillis) {
         List<Integer> fenced = new ArrayList<>();
         pending.forEach((node, each) -> {
@@ -115,7 +114,7 @@ final class Fencing {
         return last + Timing.LEASE_OVER_MILLIS;
     }
 
-    /** When so many had stopped that the rest could not grant a lease. */
+    /** Returns when the group lost its ability to grant a lease, or {@code NEVER}. */
     private static long stoppedMillis(Group group, Map<Integer, Long> stopped) {
         int needed = Timing.refusalsNeeded(group.watchers().size());
         long[] times = group.watchers().stream()

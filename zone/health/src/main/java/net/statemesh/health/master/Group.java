@@ -3,7 +3,7 @@ package net.statemesh.health.master;
 
 import java.util.List;
 
-/** The watchers that a node has by an assignment of this version. */
+/** A node's watchers under one assignment version. */
 public record Group(long version, List<Integer> watchers) {
     public Group {
         watchers = List.copyOf(watchers);

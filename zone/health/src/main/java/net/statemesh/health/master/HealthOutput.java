@@ -5,23 +5,24 @@ import java.util.List;
 import net.statemesh.health.protocol.Assignment;
 import net.statemesh.health.protocol.Envelope;
 
-/** What the master is to do. */
+/** An action that the master must perform. */
 public sealed interface HealthOutput {
     record Send(Envelope envelope) implements HealthOutput {}
 
     record Judged(Verdict verdict) implements HealthOutput {}
 
     /**
-     * So much of the zone went silent at once that it may be the master's own network: no node is called dead while this lasts.
+     * Reports that death verdicts are suspended or resumed. They are suspended while most nodes are silent, because the
+     * master's network may have failed.
      *
-     * @param heard nodes of which there is fresh evidence, of so many {@code members}
+     * @param heard how many {@code members} were recently reached
      */
     record Withheld(boolean withheld, int heard, int members) implements HealthOutput {}
 
     /**
-     * Let the node know its assignment through the API.
+     * Publishes a node's assignment through the API.
      *
-     * @param groups watchers from whom the node may hold a lease: all that a new master must know
+     * @param groups the groups that may have granted its lease, which a new master needs
      */
     record Assign(int node, Assignment assignment, List<Group> groups) implements HealthOutput {
         public Assign {
@@ -29,6 +30,6 @@ public sealed interface HealthOutput {
         }
     }
 
-    /** The node has certainly let go of what only it may hold: others may have it now. */
+    /** The node has certainly released its exclusive resources, so other nodes may take them. */
     record Fenced(int node) implements HealthOutput {}
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import net.statemesh.health.protocol.Correspondence;
 import net.statemesh.health.protocol.Message;
 
-/** Collects what is to be done, in order. */
+/** Collects outputs in order. */
 final class Outbox {
     private final Correspondence correspondence;
     private List<HealthOutput> outputs = new ArrayList<>();

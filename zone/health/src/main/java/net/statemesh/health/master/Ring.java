@@ -12,9 +12,8 @@ import java.util.TreeSet;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * Who watches whom: as many rings through all nodes as each has watchers, each in an order of its own that looks random; in every ring,
- * a node is watched by the next one. So a node is watched by, and watches, about the same number, whoever they are, and the coming or
- * going of one changes the watchers of few.
+ * Chooses watchers by consistent hashing. There is one differently ordered ring per watcher, and in each a node is
+ * watched by its successor. The load is therefore roughly even, and adding or removing a node changes few assignments.
  */
 final class Ring {
     private record Place(long hash, int node) implements Comparable<Place> {
@@ -47,7 +46,6 @@ final class Ring {
         }
     }
 
-    /** Watchers of every node. */
     Map<Integer, List<Integer>> watchers() {
         Map<Integer, List<Integer>> watchers = new HashMap<>();
         for (Place place : rings.getFirst()) {
@@ -66,7 +64,7 @@ final class Ring {
         return chosen;
     }
 
-    /** The first behind this place that was not chosen yet; there is one. */
+    /** Returns the first successor that is not yet chosen. */
     private static int next(NavigableSet<Place> ring, Place place, List<Integer> chosen) {
         for (SortedSet<Place> part : List.of(ring.tailSet(place, false), ring.headSet(place, false))) {
             for (Place candidate : part) {
@@ -82,7 +80,7 @@ final class Ring {
         return new Place(mixed(((long) ring << Integer.SIZE) + node), node);
     }
 
-    /** Spreads neighbouring numbers: the finalizer of SplitMix64 (G. Steele, D. Lea, C. Flood, OOPSLA 2014). */
+    /** The SplitMix64 finalizer (G. Steele, D. Lea, C. Flood, OOPSLA 2014). */
     private static long mixed(long number) {
         long z = number + 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.health.master;
 
-/** How a node stands with the master. */
+/** A node's liveness as the master sees it. */
 public enum Standing {
-    /** Never heard: nothing is concluded from its silence. */
+    /** No heartbeat has ever arrived, so silence means nothing. */
     NEW,
     ALIVE,
-    /** Others reach its agent, the master does not. Nothing on it is touched. */
+    /** Peers reach the agent, but the master does not. The pods stay. */
     LINK_CUT,
-    /** Its machine answers, its agent does not. Nothing on it is touched. */
+    /** The machine responds, but the agent does not. The pods stay. */
     AGENT_AWAY,
-    /** Nobody who was asked reaches anything of it. */
+    /** No witness reached the agent or the machine. */
     DEAD
 }

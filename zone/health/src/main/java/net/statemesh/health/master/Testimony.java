@@ -3,5 +3,5 @@ package net.statemesh.health.master;
 
 import net.statemesh.health.protocol.Reached;
 
-/** What a witness said about a suspect. */
+/** A witness's report about a suspect. */
 public record Testimony(int witness, Reached reached) {}

@@ -4,12 +4,12 @@ package net.statemesh.health.master;
 import java.util.List;
 
 /**
- * A node stands differently from now on.
+ * A change of a node's standing.
  *
- * @param atMillis by the master's monotonic clock
- * @param silentMillis since the master itself heard the node
- * @param phi suspicion then: negative decimal logarithm of the chance that so long a silence means nothing
- * @param testimonies of those who were asked
+ * @param atMillis on the master's monotonic clock
+ * @param silentMillis time since the node's last direct heartbeat
+ * @param phi negative decimal logarithm of the probability that this silence is harmless
+ * @param testimonies the witnesses' reports, for a death
  */
 public record Verdict(
         int node,

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.health.protocol.Assignment;
 
-/** Who watches one node, as far as the master has told, and been told back. */
+/** The published and confirmed watcher groups of one node. */
 final class Watch {
-    /** With so many unconfirmed groups, a node keeps the last one until it confirms. */
+    /** At this many groups, regrouping waits for the node's confirmation. */
     private static final int MAX_GROUPS = 4;
 
     final int node;
-    /** All groups from which the node may hold a lease, oldest first. */
+    /** The groups that may have granted the node's lease, oldest first. */
     private final List<Group> groups = new ArrayList<>();
 
     private Assignment published;
@@ -33,12 +33,12 @@ final class Watch {
         return groups.isEmpty() ? List.of() : groups.getLast().watchers();
     }
 
-    /** Whether the node had so many unconfirmed groups that it may have kept one that is no longer wanted. */
+    /** Returns whether the limit may have postponed a regrouping. */
     static boolean wasFull(int groups) {
         return groups >= MAX_GROUPS;
     }
 
-    /** Whether the watchers become these; not while too many changes are unconfirmed. */
+    /** Adds a group, unless it is unchanged or the limit is reached. */
     boolean regroup(List<Integer> watchers, long version) {
         if ((!groups.isEmpty() && latestWatchers().equals(watchers)) || groups.size() >= MAX_GROUPS) {
             return false;
@@ -47,7 +47,7 @@ final class Watch {
         return true;
     }
 
-    /** Whether the node says for the first time that it keeps to this version. */
+    /** Drops the groups that this version supersedes. Returns whether the confirmation is new. */
     boolean confirms(long version) {
         if (version == confirmed) {
             return false;
@@ -59,7 +59,7 @@ final class Watch {
         return true;
     }
 
-    /** Nothing that was granted to the node under an earlier version counts any more. */
+    /** Invalidates all grants under earlier versions. */
     void fenced(long version) {
         groups.clear();
         since = version;

@@ -11,7 +11,7 @@ import java.util.Set;
 import net.statemesh.health.protocol.Assignment;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps every living node watched: makes assignments when nodes come and go. */
+/** Keeps every live node watched by publishing assignments as nodes join and leave. */
 final class Watches {
     private final Ring ring = new Ring();
     private final Map<Integer, Watch> watches = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class Watches {
         }
     }
 
-    /** Whether the node says for the first time that it keeps to this version. */
+    /** Returns whether the confirmation is new. */
     boolean confirmed(int node, long newVersion) {
         Watch watch = watches.get(node);
         if (watch == null) {
@@ -81,7 +81,7 @@ final class Watches {
         changed = true;
     }
 
-    /** Those who watch a node and those it watches. */
+    /** Returns the node's watchers and the nodes that it watches. */
     List<Integer> neighbours(int node) {
         Watch watch = watches.get(node);
         if (watch == null) {
@@ -92,7 +92,7 @@ final class Watches {
         return List.copyOf(neighbours);
     }
 
-    /** Makes what assignments have changed. */
+    /** Publishes the assignments that have changed. */
     void publish() {
         if (!changed && !ringChanged) {
             return;
@@ -123,7 +123,7 @@ final class Watches {
         }
     }
 
-    /** A node is watched by all from whom it may believe to hold a lease, until it confirms that it does no more. */
+    /** Maps watchers to nodes. A former watcher keeps watching until the node confirms a newer group. */
     private Map<Integer, List<Assignment.Watched>> watchedBy() {
         Map<Integer, List<Assignment.Watched>> watchedBy = new HashMap<>();
         for (Watch watch : watches.values()) {

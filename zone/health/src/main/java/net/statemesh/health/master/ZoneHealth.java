@@ -13,9 +13,9 @@ import net.statemesh.health.protocol.Message;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * The master's part: it judges nodes, assigns watchers to them, and says when a dead node's exclusive resources are free.
+ * The master's side of the health protocol. It detects failures, assigns watchers and fences dead nodes.
  *
- * <p>Times are milliseconds of one monotonic clock. Not safe for use by several threads.
+ * <p>Times are milliseconds of one monotonic clock. The class is not thread-safe.
  */
 public final class ZoneHealth {
     private final Correspondence correspondence;
@@ -27,7 +27,7 @@ public final class ZoneHealth {
     private final Set<Integer> toFence = new LinkedHashSet<>();
     private long awakeMillis;
 
-    /** @param incarnation above those of all masters before this one, and below 2^31 */
+    /** The incarnation must exceed those of all earlier masters and be below 2^31. */
     public ZoneHealth(long incarnation, long nowMillis) {
         this.correspondence = new Correspondence(Envelope.MASTER, incarnation);
         this.outbox = new Outbox(correspondence);
@@ -38,11 +38,11 @@ public final class ZoneHealth {
     }
 
     /**
-     * A node of the zone. All that exist are to be told before the first {@link #tick}.
+     * Adds a node. Add all existing nodes before the first {@link #tick}.
      *
-     * @param known how it stood last; {@link Standing#NEW} if it was never heard
-     * @param published the latest assignment made for it
-     * @param groups those that came with it
+     * @param known its last recorded standing, or {@link Standing#NEW}
+     * @param published its latest assignment
+     * @param groups the groups published with that assignment
      */
     public void track(int node, Standing known, Assignment published, List<Group> groups, long nowMillis) {
         detector.track(node, known, nowMillis);
@@ -54,7 +54,7 @@ public final class ZoneHealth {
         }
     }
 
-    /** The node is no longer of the zone, as somebody decided who knows. */
+    /** Removes a node that has left the zone, without fencing it. */
     public void forget(int node) {
         detector.forget(node);
         watches.remove(node);
@@ -68,7 +68,7 @@ public final class ZoneHealth {
         return detector.standing(node);
     }
 
-    /** Takes a message whose sender has been authenticated as a node of the zone. */
+    /** Handles an authenticated message from a node. */
     public List<HealthOutput> receive(Envelope envelope, long nowMillis) {
         wake(nowMillis);
         switch (correspondence.admit(envelope)) {
@@ -114,7 +114,7 @@ public final class ZoneHealth {
         }
     }
 
-    /** To be called every {@link Timing#TICK_MILLIS}. */
+    /** Must be called every {@link Timing#TICK_MILLIS}. */
     public List<HealthOutput> tick(long nowMillis) {
         wake(nowMillis);
         detector.tick(nowMillis);
@@ -152,12 +152,12 @@ public final class ZoneHealth {
         }
     }
 
-    /** Silence while this process did not run is not the nodes'. */
+    /** Discounts silence from a period in which this process was paused. */
     private void wake(long nowMillis) {
         long awayMillis = nowMillis - awakeMillis;
         awakeMillis = nowMillis;
         if (awayMillis > Timing.ABSENCE_MILLIS) {
-            detector.excuse(awayMillis, nowMillis);
+            detector.discountPause(awayMillis, nowMillis);
         }
     }
 }

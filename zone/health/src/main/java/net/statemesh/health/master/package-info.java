@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The part of the protocol that runs in the master. Pure: time and messages are handed in. */
+/** The master's side of the health protocol. It is pure: callers supply time and messages. */
 @NullMarked
 package net.statemesh.health.master;
 

@@ -14,19 +14,19 @@ import net.statemesh.health.protocol.Sighting;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * A node's part: it sends heartbeats to the master and to its watchers, grants leases to those it watches, tries to reach others when the
- * master asks, and knows whether it holds its own lease.
+ * A node's side of the health protocol. It sends heartbeats to the master and its watchers, grants leases to the nodes
+ * that it watches, probes suspects for the master, and tracks its own lease.
  *
- * <p>Times are milliseconds of one monotonic clock that goes on while the machine sleeps. Not safe for use by several threads.
+ * <p>Times are milliseconds of one monotonic clock that continues during suspend. The class is not thread-safe.
  */
 public final class Member {
-    /** A sighting goes into every heartbeat for so long, so that one of them arrives. */
+    /** A sighting is repeated for this long, to survive packet loss. */
     private static final int SIGHTING_MILLIS = 2 * Timing.HEARTBEAT_MILLIS;
-    /** With less left of what the watchers granted, the node turns to the master. */
+    /** The node asks the master for grants when its watchers' lease has less time left. */
     private static final int SHORT_LEASE_MILLIS = Timing.LEASE_MILLIS / 2;
 
     private final Correspondence correspondence;
-    private final Hold hold = new Hold();
+    private final NodeLease hold = new NodeLease();
     private final Map<Integer, Long> heardMillis = new HashMap<>();
     private final Probes probes = new Probes(this::send);
     private Assignment assignment = Assignment.NONE;
@@ -37,10 +37,7 @@ public final class Member {
     private int nextWatcher;
     private boolean held;
 
-    /**
-     * @param self number of this node
-     * @param incarnation above all earlier ones of this node
-     */
+    /** The incarnation must exceed all earlier ones of node {@code self}. */
     public Member(int self, long incarnation, long nowMillis) {
         this.correspondence = new Correspondence(self, incarnation);
         this.lastHeardMillis = nowMillis;
@@ -48,7 +45,7 @@ public final class Member {
         this.nextPeerMillis = nowMillis;
     }
 
-    /** The assignment as the API has it now; an older one than the known is ignored. */
+    /** Applies an assignment from the API, unless it is outdated. */
     public List<MemberOutput> assign(Assignment latest, long nowMillis) {
         if (latest.version() > assignment.version()) {
             assignment = latest;
@@ -60,7 +57,7 @@ public final class Member {
         return outputs(nowMillis);
     }
 
-    /** Takes a message whose sender has been authenticated. */
+    /** Handles an authenticated message. */
     public List<MemberOutput> receive(Envelope envelope, long nowMillis) {
         switch (correspondence.admit(envelope)) {
             case ADMITTED -> take(envelope, nowMillis);
@@ -100,7 +97,7 @@ public final class Member {
         }
     }
 
-    /** Grants only while it holds its own lease: a node that is certainly fenced keeps nobody else from being fenced. */
+    /** Grants only while this node holds its own lease, so a fenced watcher cannot delay another node's fencing. */
     private void watched(int node, long number, long version, long nowMillis) {
         Optional<Assignment.Watched> entry = assignment.watching(node);
         if (entry.isPresent()) {
@@ -112,12 +109,12 @@ public final class Member {
         }
     }
 
-    /** The machine of the target of a {@link MemberOutput.Knock} answered. */
+    /** Records a response to a {@link MemberOutput.Knock}. */
     public void machineAnswered(long round, int target) {
         probes.machineAnswered(round, target);
     }
 
-    /** To be called at {@link #nextTickMillis} or later. */
+    /** Must be called at {@link #nextTickMillis} or later. */
     public List<MemberOutput> tick(long nowMillis) {
         if (nowMillis >= nextHeartbeatMillis) {
             nextHeartbeatMillis = following(nextHeartbeatMillis, Timing.HEARTBEAT_MILLIS, nowMillis);
@@ -155,19 +152,18 @@ public final class Member {
         return sightings;
     }
 
-    /** The next time after now in a row of times; those that were missed are not made up for. */
+    /** Returns the next due time, skipping missed periods. */
     private static long following(long dueMillis, int periodMillis, long nowMillis) {
         return nowMillis - dueMillis < periodMillis ? dueMillis + periodMillis : nowMillis + periodMillis;
     }
 
-    /** When {@link #tick} has something to do. */
     public long nextTickMillis() {
         long next = Math.min(nextHeartbeatMillis, probes.nextTickMillis());
         next = assignment.watchers().isEmpty() ? next : Math.min(next, nextPeerMillis);
         return held ? Math.min(next, hold.untilMillis()) : next;
     }
 
-    /** Whether this node holds its lease at this moment: to be asked before each use of what only it may hold. */
+    /** Returns whether the lease is held. Check it before each use of an exclusive resource. */
     public boolean holdsLease(long nowMillis) {
         return hold.untilMillis() > nowMillis;
     }

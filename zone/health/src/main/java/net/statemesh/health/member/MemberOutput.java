@@ -3,16 +3,16 @@ package net.statemesh.health.member;
 
 import net.statemesh.health.protocol.Envelope;
 
-/** What a node is to do. */
+/** An action that the node must perform. */
 public sealed interface MemberOutput {
     record Send(Envelope envelope) implements MemberOutput {}
 
-    /** Try whether the target's machine answers at all, and say so with {@link Member#machineAnswered}. */
+    /** Probes the target's machine. Report a response through {@link Member#machineAnswered}. */
     record Knock(long round, int target) implements MemberOutput {}
 
-    /** The node may hold what only it may hold, or no longer: then it must let go before anything else. */
+    /** The lease was acquired or lost. After a loss, the node must first release its exclusive resources. */
     record Lease(boolean held) implements MemberOutput {}
 
-    /** Write this incarnation down, so that the next one is above it. */
+    /** Persists the incarnation, so that the next one is higher. */
     record Incarnation(long incarnation) implements MemberOutput {}
 }

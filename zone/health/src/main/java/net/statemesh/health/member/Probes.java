@@ -11,9 +11,9 @@ import net.statemesh.health.protocol.Reached;
 import net.statemesh.health.protocol.Timing;
 import org.jspecify.annotations.Nullable;
 
-/** What this node tries on behalf of the master. */
+/** The probes that this node runs as a witness. */
 final class Probes {
-    /** More are not tried at once; the oldest makes room. */
+    /** Beyond this limit, the oldest probe is evicted. */
     private static final int MAX_PROBES = 64;
 
     private static final class Probe {
@@ -37,17 +37,16 @@ final class Probes {
         }
     }
 
-    /** By target: the master asks for one round after the other. */
+    /** The latest round's probe of each target. */
     private final Map<Integer, Probe> probes = new LinkedHashMap<>();
 
     private final ObjIntConsumer<Message> send;
 
-    /** {@code send} takes a message and its receiver. */
     Probes(ObjIntConsumer<Message> send) {
         this.send = send;
     }
 
-    /** Whether this round is new here. A request that comes again is answered again. */
+    /** Starts a probe and returns true if the round is new. A repeated request resends a finished report. */
     boolean requested(long round, int target, int master, long nowMillis) {
         Probe known = probes.get(target);
         if (known != null && known.round >= round) {
@@ -97,7 +96,6 @@ final class Probes {
         send.accept(probe.report(), master);
     }
 
-    /** When {@link #tick} has something to do, {@link Long#MAX_VALUE} for never. */
     long nextTickMillis() {
         long next = Long.MAX_VALUE;
         for (Probe probe : probes.values()) {

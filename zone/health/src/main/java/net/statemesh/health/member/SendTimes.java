@@ -3,14 +3,14 @@ package net.statemesh.health.member;
 
 import java.util.OptionalLong;
 
-/** When the last heartbeats were sent, by number; older ones are forgotten. */
+/** The send times of recent heartbeats, by number. */
 final class SendTimes {
     private static final int KEPT = 64;
 
     private final long[] sentMillis = new long[KEPT];
     private long last;
 
-    /** Number of the next heartbeat; numbers start at 1. */
+    /** Records a heartbeat and returns its number, starting at 1. */
     long next(long nowMillis) {
         last++;
         sentMillis[(int) (last % KEPT)] = nowMillis;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whom a node watches and by whom it is watched. Nodes read it from the API; what else they read there is at least as new.
+ * A node's place among the watchers. Nodes read it from the API, so their view of the API is at least as recent.
  *
- * @param version grows with every assignment that the zone makes; 0 for none yet
- * @param watchers those who watch this node and grant its lease
- * @param watched those whom this node watches
+ * @param version increases across the zone; 0 means none
+ * @param watchers the nodes that grant this node's lease
+ * @param watched the nodes that this node watches
  */
 public record Assignment(long version, List<Integer> watchers, List<Watched> watched) {
     public static final Assignment NONE = new Assignment(0, List.of(), List.of());
@@ -20,9 +20,10 @@ public record Assignment(long version, List<Integer> watchers, List<Watched> wat
     }
 
     /**
-     * A node that is watched.
+     * A watched node.
      *
-     * @param since a lease is granted to the node only if it keeps to this version or a later one: what it held before went to others
+     * @param since the lowest assignment version that the node must use to get a grant; it rises when the node is
+     *     fenced
      */
     public record Watched(int node, long since) {}
 

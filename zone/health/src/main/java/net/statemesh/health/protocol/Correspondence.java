@@ -5,22 +5,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Puts messages into envelopes and lets each envelope in once, however old a record of it somebody plays back: an envelope names the
- * incarnation of its receiver, so that one from before the receiver started proves nothing, and within an incarnation a window of
- * sequence numbers tells what was seen (RFC 4303, section 3.4.3). Who does not know the other's incarnation learns it from a
- * {@link Message.Hello}.
+ * Wraps messages in envelopes and rejects replays. An envelope names its receiver's incarnation, so one from before a
+ * restart is not admitted. Within an incarnation, a sliding window of sequence numbers detects duplicates (RFC 4303,
+ * section 3.4.3). Peers learn incarnations from {@link Message.Hello}.
  *
- * <p>Holds one entry per correspondent; senders have been authenticated before.
+ * <p>It keeps one entry per peer, so senders must already be authenticated.
  */
 public final class Correspondence {
     private static final int WINDOW = Long.SIZE;
 
-    /** What to do with an envelope. */
     public enum Admission {
-        /** It is new and was meant for this incarnation. */
+        /** The envelope is new, and is a hello or addressed to this incarnation. */
         ADMITTED,
         IGNORED,
-        /** It proves nothing; its sender needs {@link #hello} to do better. */
+        /** An incarnation does not match. Respond with {@link #hello}. */
         UNPROVEN
     }
 
@@ -48,7 +46,6 @@ public final class Correspondence {
         return incarnation;
     }
 
-    /** Goes on as a later incarnation. */
     public void raise(long later) {
         if (later <= incarnation) {
             throw new IllegalArgumentException("incarnation " + later + " is not above " + incarnation);
@@ -62,7 +59,7 @@ public final class Correspondence {
         return new Envelope(self, receiver, incarnation, ++sequence, known == null ? 0 : known.incarnation, message);
     }
 
-    /** Tells a sender this incarnation, and under which one it is known here. */
+    /** Returns a hello that tells the receiver both incarnations as known here. */
     public Envelope hello(int receiver) {
         Known known = correspondents.get(receiver);
         return to(receiver, new Message.Hello(known == null ? 0 : known.incarnation));

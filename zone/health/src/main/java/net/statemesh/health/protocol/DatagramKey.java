@@ -8,11 +8,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A key that two share, or the zone's, from which the master derives those. Tags are HMAC-SHA-256 (RFC 2104) cut to 128 bits. Not safe
- * for use by several threads.
+ * A key shared by two peers, or the zone key from which the master derives those. Tags are HMAC-SHA-256 (RFC 2104)
+ * truncated to 128 bits. The class is not thread-safe.
  */
 public final class DatagramKey {
-    /** Length of a key in bytes. */
     public static final int KEY_BYTES = 32;
 
     static final int TAG_BYTES = 16;
@@ -21,7 +20,6 @@ public final class DatagramKey {
 
     private final Mac mac;
 
-    /** @throws IllegalArgumentException unless there are {@link #KEY_BYTES} bytes */
     public DatagramKey(byte[] key) {
         if (key.length != KEY_BYTES) {
             throw new IllegalArgumentException("a key has " + KEY_BYTES + " bytes, not " + key.length);
@@ -34,7 +32,7 @@ public final class DatagramKey {
         }
     }
 
-    /** Of the zone's key: what these two share, whoever is named first. The master is {@link Envelope#MASTER}. */
+    /** Derives two peers' key from this zone key, regardless of their order. The master is {@link Envelope#MASTER}. */
     public byte[] pair(int one, int other) {
         ByteBuffer label = ByteBuffer.allocate(1 + 2 * Integer.BYTES);
         label.put(PAIR).putInt(Math.min(one, other)).putInt(Math.max(one, other));

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Envelopes as UDP payloads: version and kind (a byte each), sender and receiver (4 bytes each), incarnation, sequence and the
- * receiver's incarnation (8 each), the message's fields in the order of its record, and a tag over all that. Big endian. Nothing is
- * larger than {@link #MAX_BYTES}; nothing that is not from a known sender is looked at beyond its header.
+ * Encodes envelopes as big-endian UDP payloads: version and kind (1 byte each), sender and receiver (4 each),
+ * incarnation, sequence and receiver's incarnation (8 each), the message's fields in record order, and a tag over
+ * everything. Only the header is parsed before the tag is verified.
  */
 public final class Datagrams {
-    /** Fits into any path's unit. */
+    /** Fits any path's MTU. */
     public static final int MAX_BYTES = 256;
 
     private static final byte VERSION = 1;
@@ -59,10 +59,10 @@ public final class Datagrams {
     }
 
     /**
-     * Reads what came from the network.
+     * Decodes an untrusted datagram.
      *
-     * @param keys what the receiver shares with a sender; null for a stranger
-     * @return empty for anything that is not an authentic envelope to {@code self}
+     * @param keys returns the key shared with a sender, or null for an unknown one
+     * @return empty unless it is an authentic envelope to {@code self}
      */
     public static Optional<Envelope> decode(
             byte[] bytes, int length, int self, IntFunction<@Nullable DatagramKey> keys) {

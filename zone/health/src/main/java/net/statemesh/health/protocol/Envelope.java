@@ -2,14 +2,14 @@
 package net.statemesh.health.protocol;
 
 /**
- * A message with who sends it to whom.
+ * A message with its sender and receiver.
  *
- * @param from number of the sender; {@link #MASTER} for the master
- * @param incarnation grows whenever the sender starts again; above 0
- * @param sequence grows with every envelope of the incarnation
- * @param toIncarnation the receiver's, as far as the sender knows; 0 when it does not
+ * @param from the sender's node number, or {@link #MASTER}
+ * @param incarnation positive, and increases when the sender restarts
+ * @param sequence increases with every envelope of the incarnation
+ * @param toIncarnation the receiver's incarnation, or 0 if unknown
  */
 public record Envelope(int from, int to, long incarnation, long sequence, long toIncarnation, Message message) {
-    /** The master's number; those of nodes are above it. */
+    /** The master's number. Node numbers are higher. */
     public static final int MASTER = 0;
 }

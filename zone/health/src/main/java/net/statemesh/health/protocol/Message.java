@@ -3,18 +3,17 @@ package net.statemesh.health.protocol;
 
 import java.util.List;
 
-/** What is said. Who says it to whom is in the {@link Envelope}. */
+/** A message of the health protocol, sent in an {@link Envelope}. */
 public sealed interface Message {
-    /** Most {@link Sighting}s in one heartbeat. */
     int MAX_SIGHTINGS = 16;
 
     /**
-     * A node to the master: I am alive.
+     * A node's heartbeat to the master.
      *
      * @param number counts the heartbeats of this incarnation
-     * @param assignment version of the {@link Assignment} that the node keeps to
-     * @param wantsGrant whether its watchers do not renew its lease
-     * @param sightings whom it has heard lately
+     * @param assignment the version of the {@link Assignment} in use
+     * @param wantsGrant whether the watchers have stopped renewing its lease
+     * @param sightings the peers that it heard recently
      */
     record Heartbeat(long number, long assignment, boolean wantsGrant, List<Sighting> sightings) implements Message {
         public Heartbeat {
@@ -25,27 +24,26 @@ public sealed interface Message {
         }
     }
 
-    /** The master to a node: your lease counts from when you sent that heartbeat, if you keep to this assignment or a later one. */
+    /** The master renews a lease from that heartbeat's send time, if the node uses this assignment or a later one. */
     record Grant(long heartbeat, long assignment) implements Message {}
 
-    /** A node to one of its watchers: I am alive and keep to that assignment. */
+    /** A node's heartbeat to a watcher, with the assignment version in use. */
     record PeerHeartbeat(long number, long assignment) implements Message {}
 
-    /** A watcher to the node: your lease counts, as far as I am concerned, from when you sent that heartbeat. */
+    /** A watcher's vote to renew a lease from that heartbeat's send time. */
     record PeerGrant(long heartbeat) implements Message {}
 
-    /** The master to a witness: can you reach the target? */
+    /** The master asks a witness to probe the target. */
     record ProbeRequest(long round, int target) implements Message {}
 
-    /** A witness to the target. The master also sends it, with its own time as the round, to measure the round trip. */
+    /** A witness's probe of an agent. The master also sends it, with its time as the round, to measure round trips. */
     record Ping(long round) implements Message {}
 
-    /** The target to the witness. */
     record PingAnswer(long round) implements Message {}
 
-    /** A witness to the master. */
+    /** A witness's result for the master. */
     record ProbeReport(long round, int target, Reached reached) implements Message {}
 
-    /** To somebody who does not know the sender's incarnation, or is known under a later one of its own: here is mine, this is yours. */
+    /** Announces the sender's incarnation. {@code known} is the receiver's incarnation as the sender knows it. */
     record Hello(long known) implements Message {}
 }

@@ -3,9 +3,9 @@ package net.statemesh.health.protocol;
 
 /** How much of a node a witness reached. */
 public enum Reached {
-    /** The agent answered, with a proof of who it is. */
+    /** The agent sent an authenticated response. */
     AGENT,
-    /** The machine answered, its agent did not: containers may well go on. */
+    /** Only the machine responded. Containers may still be running. */
     MACHINE,
     NOTHING
 }

@@ -2,54 +2,54 @@
 package net.statemesh.health.protocol;
 
 /**
- * The durations of the protocol, in milliseconds of a monotonic clock that goes on while the machine sleeps. All who take part use the
- * same ones.
+ * The protocol's constants, which all participants must share. Durations are milliseconds of a monotonic clock that
+ * continues during suspend.
  */
 public final class Timing {
-    /** From a node to the master. */
+    /** The interval of heartbeats to the master. */
     public static final int HEARTBEAT_MILLIS = 200;
-    /** From a node to each of its watchers. */
+    /** The interval of heartbeats to each watcher. */
     public static final int PEER_HEARTBEAT_MILLIS = 1_000;
-    /** How often the master looks. */
+    /** The master's tick interval. */
     public static final int TICK_MILLIS = 50;
 
-    /** Suspicion level (negative decimal logarithm of the chance that the node lives) from which others are asked. */
+    /** The phi at which a node becomes a suspect. */
     public static final double SUSPICIOUS_PHI = 3;
-    /** No node is suspected sooner; also what counts as fresh evidence. */
+    /** The minimum silence of a suspect, and the maximum age of a fresh heartbeat. */
     public static final int SILENCE_MILLIS = 600;
 
-    /** Most nodes that are asked about a suspect at once. */
+    /** The maximum number of witnesses asked at once. */
     public static final int WITNESSES = 6;
-    /** Testimonies without which there is no verdict, if so many could be asked. */
+    /** The reports required for a death verdict, if that many witnesses are available. */
     public static final int TESTIMONIES = 2;
-    /** How often and how far apart a witness tries. */
+    /** The number of pings per probe. */
     public static final int PINGS = 3;
 
     public static final int PING_MILLIS = 100;
-    /** A witness gives up after so long. */
+    /** The timeout of a probe. */
     public static final int PING_PATIENCE_MILLIS = 350;
-    /** The master asks a witness that has not answered again. */
+    /** The retry interval of probe requests. */
     public static final int ASK_AGAIN_MILLIS = 150;
-    /** The master does not wait longer for the last witnesses when the others agree. */
+    /** After this time, enough agreeing reports decide a round without the remaining ones. */
     public static final int ENOUGH_MILLIS = 500;
-    /** A round without a result ends, and another one begins. */
+    /** An undecided round restarts this long after it last added a witness. */
     public static final int ROUND_MILLIS = 1_000;
-    /** A suspect that answers to others only is asked for again. */
+    /** A suspect that only peers reach is probed again after this time. */
     public static final int RECHECK_MILLIS = 600;
 
-    /** A tick that comes so late means that the master itself was away. */
+    /** A longer gap between calls means that the master was paused. */
     public static final int ABSENCE_MILLIS = 400;
-    /** A new master, or one that was away, hears before it judges. */
+    /** How long a new master listens before suspecting nodes, and the silence before a non-fatal verdict. */
     public static final int GRACE_MILLIS = 3_000;
 
-    /** A node holds what only it may hold for so long after it asked for the grant. */
+    /** The lease duration, counted from the request. */
     public static final int LEASE_MILLIS = 5_000;
-    /** Clocks of any two machines differ in rate by no more. */
+    /** The maximum rate difference between two clocks. */
     public static final int DRIFT_PER_MILLE = 10;
-    /** Who waits for the end of a lease waits so much longer: twice the drift, and the coarseness of clocks. */
+    /** The wait until a lease has certainly expired: its duration, twice the drift, and clock granularity. */
     public static final int LEASE_OVER_MILLIS = LEASE_MILLIS + 2 * LEASE_MILLIS * DRIFT_PER_MILLE / 1_000 + 100;
 
-    /** Nodes that watch a node and grant its lease. */
+    /** The number of watchers per node. */
     public static final int WATCHERS = 4;
 
     /** A node whose shortest recent round trip to the master takes this long is reached over a WAN. */
@@ -68,12 +68,15 @@ public final class Timing {
                 : (int) Math.min(MAX_WAN_ALLOWANCE_MILLIS, WAN_INTERRUPTION_MILLIS + 2L * roundTripMillis);
     }
 
-    /** Grants that a node needs from its watchers: with itself, they are a majority. */
+    /** Returns how many watchers form a majority together with the node. */
     public static int grantsNeeded(int watchers) {
         return watchers / 2;
     }
 
-    /** Watchers that must have stopped granting before nobody can hold a lease from them; more than there are when that is never certain. */
+    /**
+     * Returns how many watchers must stop granting to prevent a lease. The result exceeds {@code watchers} if that is
+     * impossible.
+     */
     public static int refusalsNeeded(int watchers) {
         return watchers - grantsNeeded(watchers) + 1;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What members of a zone say to each other about being alive, and how it looks on the wire. */
+/** The health protocol's messages, timing and wire format. */
 @NullMarked
 package net.statemesh.health.protocol;
 

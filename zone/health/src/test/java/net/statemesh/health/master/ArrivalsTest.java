@@ -57,7 +57,7 @@ class ArrivalsTest {
     @Test
     void silenceWhileNobodyListenedIsExcused() {
         arrive(100, 0, 0);
-        arrivals.excuse(5_000, nowMillis + 5_000);
+        arrivals.discountPause(5_000, nowMillis + 5_000);
         assertThat(arrivals.phi(nowMillis + 5_000)).isLessThan(0.1);
     }
 

@@ -8,20 +8,20 @@ import java.util.Map;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * The lease of this node. It is held while a majority of the node and its watchers say so, or the master does. Every grant counts from
- * when the node asked for it, so that whoever granted it knows a later end.
+ * This node's lease. It is held while the master, or a majority of the node and its watchers, grants it. A grant counts
+ * from the time of the request, so it expires on the node before the grantor assumes so.
  */
-final class Hold {
+final class NodeLease {
     private final SendTimes toMaster = new SendTimes();
     private final SendTimes toWatchers = new SendTimes();
     private final Map<Integer, Long> grantedUntilMillis = new HashMap<>();
     private List<Integer> watchers = List.of();
-    /** So few watchers that they have no say; others never take over from such a node by themselves. */
+    /** The node has fewer than two watchers. Its lease never expires, so it is never fenced automatically. */
     private boolean alone;
 
     private long watchersUntilMillis = Long.MIN_VALUE;
     private long masterUntilMillis = Long.MIN_VALUE;
-    /** What was held when the watchers changed. */
+    /** The lease carried over from the previous watchers. */
     private long carriedUntilMillis = Long.MIN_VALUE;
 
     long nextToMaster(long nowMillis) {
@@ -57,12 +57,11 @@ final class Hold {
         }
     }
 
-    /** First moment at which the lease is over if nothing more comes; may be past. */
+    /** Returns when the lease expires without further grants, possibly in the past. */
     long untilMillis() {
         return Math.max(carriedUntilMillis, Math.max(masterUntilMillis, watchersUntilMillis()));
     }
 
-    /** Until when enough watchers have granted it. */
     long watchersUntilMillis() {
         return watchersUntilMillis;
     }

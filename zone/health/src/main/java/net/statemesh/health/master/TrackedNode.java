@@ -4,9 +4,9 @@ package net.statemesh.health.master;
 import net.statemesh.health.protocol.Timing;
 import org.jspecify.annotations.Nullable;
 
-/** What the detector knows of one node. */
-final class Subject {
-    /** Heartbeats of a dead node that came late do not bring it back: two must come so far apart. */
+/** The detector's evidence about one node. */
+final class TrackedNode {
+    /** A dead node revives only after two heartbeats this far apart, so delayed ones cannot revive it. */
     private static final int RETURN_MILLIS = Timing.HEARTBEAT_MILLIS / 2;
 
     final int node;
@@ -14,10 +14,10 @@ final class Subject {
     Standing standing;
 
     @Nullable
-    Round round;
+    ProbeRound round;
 
     private Arrivals arrivals;
-    /** Until the first heartbeat, a node that a master before this one knew is not judged before this. */
+    /** A node known only from an earlier master is not suspected before this time. */
     private long graceUntilMillis;
 
     private boolean heard;
@@ -26,7 +26,7 @@ final class Subject {
     private long agentMillis;
     private long machineMillis;
 
-    Subject(int node, Standing standing, long nowMillis) {
+    TrackedNode(int node, Standing standing, long nowMillis) {
         this.node = node;
         this.standing = standing;
         this.arrivals = new Arrivals(nowMillis);
@@ -35,12 +35,12 @@ final class Subject {
         this.machineMillis = Long.MIN_VALUE / 2;
     }
 
-    /** A new incarnation counts its heartbeats anew. */
+    /** A new incarnation restarts its heartbeat numbers. */
     void restarted(long nowMillis) {
         arrivals = new Arrivals(nowMillis);
     }
 
-    /** Whether the node is alive by this heartbeat. */
+    /** Records a heartbeat and returns whether it proves the node alive. */
     boolean heartbeat(long number, long nowMillis) {
         if (standing == Standing.DEAD && !returning) {
             returning = true;
@@ -71,8 +71,8 @@ final class Subject {
         machineMillis = Math.max(machineMillis, atMillis);
     }
 
-    void excuse(long millis, long nowMillis) {
-        arrivals.excuse(millis, nowMillis);
+    void discountPause(long millis, long nowMillis) {
+        arrivals.discountPause(millis, nowMillis);
         agentMillis = Math.min(nowMillis, agentMillis + millis);
         machineMillis = Math.min(nowMillis, machineMillis + millis);
         graceUntilMillis = Math.max(graceUntilMillis, heard ? 0 : nowMillis + Timing.GRACE_MILLIS);
@@ -84,15 +84,14 @@ final class Subject {
     }
 
     /**
-     * Whether the node, or its machine, was reached by anybody a moment ago: a shorter one than any verdict takes, so that whoever
-     * vanished together is seen to have vanished before the first of them is judged.
+     * Returns whether the agent or machine was recently reached. The window is shorter than any verdict takes, so a
+     * mass outage is noticed before its first verdict.
      */
     boolean fresh(long nowMillis) {
         return (heard && nowMillis - directMillis() <= Timing.SILENCE_MILLIS)
                 || nowMillis - Math.max(agentMillis, machineMillis) <= Timing.RECHECK_MILLIS;
     }
 
-    /** Whether the master itself heard it a moment ago. */
     boolean canTestify(long nowMillis) {
         return heard && standing == Standing.ALIVE && nowMillis - directMillis() <= Timing.SILENCE_MILLIS;
     }
@@ -104,13 +103,13 @@ final class Subject {
                 : nowMillis >= graceUntilMillis;
     }
 
-    /** Whether others should be asked: nobody has reached anything of it lately. */
-    boolean questionable(long nowMillis) {
+    /** Returns whether the node is suspected and no peer has recently reached it. */
+    boolean needsProbing(long nowMillis) {
         return nowMillis - Math.max(agentMillis, machineMillis) > Timing.RECHECK_MILLIS && suspicious(nowMillis);
     }
 
-    /** How it stands by the evidence there is, death aside. */
-    Standing evident(long nowMillis) {
+    /** Returns the standing that the evidence supports. It never declares a death. */
+    Standing evidentStanding(long nowMillis) {
         if (!suspicious(nowMillis)) {
             return standing;
         }

@@ -10,24 +10,24 @@ import net.statemesh.health.protocol.Reached;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * One question about a suspect, to several witnesses. Those who fall silent themselves, as when many fail together, are replaced; and
- * beside those whose answer is late others are asked, since whoever dies while he tries still looks alive for a while.
+ * One round of indirect probes of a suspect. Witnesses that fall silent, as in a mass outage, are replaced. A late
+ * report adds a witness, because one that dies while probing still looks alive for a while.
  */
-final class Round {
+final class ProbeRound {
     private static final int MAX_WITNESSES = 4 * Timing.WITNESSES;
-    /** When an answer is late: a witness has given up by then, unless messages take long. */
+    /** A report is late after this time. */
     private static final int DUE_MILLIS = Timing.PING_PATIENCE_MILLIS + Timing.PING_MILLIS;
 
     private final long number;
     private final long startMillis;
-    /** When each was asked first. */
+    /** When each witness was first asked. */
     private final Map<Integer, Long> witnesses = new LinkedHashMap<>();
 
     private final Map<Integer, Reached> answers = new LinkedHashMap<>();
     private long enlistedMillis;
     private long askAgainMillis;
 
-    Round(long number, long nowMillis) {
+    ProbeRound(long number, long nowMillis) {
         this.number = number;
         this.startMillis = nowMillis;
         this.enlistedMillis = nowMillis;
@@ -38,7 +38,7 @@ final class Round {
         return number;
     }
 
-    /** Whether the witness was asked in this round. */
+    /** Records a report. Returns false if the witness was not asked. */
     boolean answered(int witness, Reached reached) {
         if (!witnesses.containsKey(witness)) {
             return false;
@@ -47,17 +47,13 @@ final class Round {
         return true;
     }
 
-    /** Whether there is somebody to ask, perhaps again. */
+    /** Returns whether probe requests are due. */
     boolean asks(IntPredicate canTestify, long nowMillis) {
         return nowMillis >= askAgainMillis
                 || (answers.isEmpty() && witnesses.keySet().stream().noneMatch(canTestify::test));
     }
 
-    /**
-     * Those to ask now: who has not answered and may still do so.
-     *
-     * @param candidates who knows the suspect at this moment
-     */
+    /** Adds witnesses from the candidates if needed, and returns those whose report is still awaited. */
     List<Integer> toAsk(List<Integer> candidates, IntPredicate canTestify, long nowMillis) {
         askAgainMillis = nowMillis + Timing.ASK_AGAIN_MILLIS;
         List<Integer> awaited = new ArrayList<>(awaited(canTestify));
@@ -84,11 +80,11 @@ final class Round {
     }
 
     /**
-     * Whether so many say that they reach nothing, and nobody says otherwise, that it can be believed.
+     * Returns whether enough witnesses reported and none reached anything.
      *
-     * @param canTestify whether a witness that has not answered may still do so
+     * @param canTestify whether a witness can still report
      */
-    boolean condemns(IntPredicate canTestify, long nowMillis) {
+    boolean provesDeath(IntPredicate canTestify, long nowMillis) {
         if (answers.values().stream().anyMatch(reached -> reached != Reached.NOTHING)) {
             return false;
         }

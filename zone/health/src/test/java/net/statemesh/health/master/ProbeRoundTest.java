@@ -11,9 +11,9 @@ import net.statemesh.health.protocol.Reached;
 import net.statemesh.health.protocol.Timing;
 import org.junit.jupiter.api.Test;
 
-class RoundTest {
+class ProbeRoundTest {
     private final Set<Integer> living = new HashSet<>();
-    private final Round round = new Round(1, 0);
+    private final ProbeRound round = new ProbeRound(1, 0);
 
     private List<Integer> ask(List<Integer> candidates, long nowMillis) {
         return round.toAsk(candidates, living::contains, nowMillis);
@@ -44,7 +44,7 @@ class RoundTest {
                 .as("those who are late may still answer")
                 .containsExactly(2, 3, 4, 5, 6, 7, 8);
         round.answered(8, Reached.NOTHING);
-        assertThat(round.condemns(living::contains, Timing.ENOUGH_MILLIS)).isTrue();
+        assertThat(round.provesDeath(living::contains, Timing.ENOUGH_MILLIS)).isTrue();
     }
 
     @Test
@@ -61,9 +61,9 @@ class RoundTest {
         living.addAll(List.of(1, 2, 3));
         ask(List.of(1, 2, 3), 0);
         round.answered(1, Reached.NOTHING);
-        assertThat(round.condemns(living::contains, Timing.ENOUGH_MILLIS)).isFalse();
+        assertThat(round.provesDeath(living::contains, Timing.ENOUGH_MILLIS)).isFalse();
         living.removeAll(List.of(2, 3));
-        assertThat(round.condemns(living::contains, 1)).isTrue();
+        assertThat(round.provesDeath(living::contains, 1)).isTrue();
     }
 
     @Test
@@ -73,7 +73,7 @@ class RoundTest {
         round.answered(1, Reached.NOTHING);
         round.answered(2, Reached.NOTHING);
         round.answered(3, Reached.MACHINE);
-        assertThat(round.condemns(living::contains, Timing.ROUND_MILLIS)).isFalse();
+        assertThat(round.provesDeath(living::contains, Timing.ROUND_MILLIS)).isFalse();
     }
 
     @Test
