@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
 /*
- * The router's UDP clients. The router has a socket for each, and says from there whose it is (Introduction in Java). From then on the pod
- * sees the client's address in place of the socket's, and what it sends to the client goes to the socket.
+ * Preserves the addresses of the router's UDP clients. The router has one socket per client and announces the client
+ * from it (Introduction in Java). The pod then sees the client's address, and its replies are redirected to the socket.
  */
 #pragma once
 #include "service.h"
 
 #define DISCARD_PORT 9
 #define INTRODUCTION_MARK 0x534d4331 /* SMC1 */
-/* The router says it again every five seconds. */
+/* The router repeats an introduction every five seconds. */
 #define INTRODUCTION_HOLDS_NS (15 * SECOND_NS)
 
 struct introduction {
@@ -18,7 +18,10 @@ struct introduction {
     __be16 replica_port;
 };
 
-/* Whether a datagram of a node is an introduction, which ends here. No client passes for somebody in the zone: pods believe those addresses. */
+/*
+ * Consumes the datagram if it is an introduction. Client addresses inside the zone are ignored, because pods trust
+ * those.
+ */
 static __noinline bool take_introduction(struct __sk_buff *skb, __u32 link, const struct node *node,
                                          const struct packet *packet)
 {
@@ -39,7 +42,7 @@ static __noinline bool take_introduction(struct __sk_buff *skb, __u32 link, cons
     return true;
 }
 
-/* The client of a socket of the router, or the socket of a client; `other` stays as it is for anybody else. */
+/* Maps a router socket to its client, or the reverse. Leaves `other` unchanged for unknown addresses. */
 static __always_inline void find_other(__u32 link, __be32 remote, __be16 remote_port, __be16 local_port, struct target *other)
 {
     struct flow flow = {link, remote, local_port, remote_port, IPPROTO_UDP};
@@ -48,7 +51,7 @@ static __always_inline void find_other(__u32 link, __be32 remote, __be16 remote_
         *other = known->as;
 }
 
-/* That nobody listens at a port is for the router to know: it takes another replica. */
+/* Redirects an ICMP error to the router, so that it can choose another replica. */
 static __noinline void error_to_router(struct __sk_buff *skb, __u32 link, struct packet *packet)
 {
     struct quote quote;
@@ -59,7 +62,7 @@ static __noinline void error_to_router(struct __sk_buff *skb, __u32 link, struct
     if (!router.address)
         return;
     rewrite_quote(skb, packet, &quote, true, &router);
-    packet->at = 0; /* no ports follow */
+    packet->at = 0; /* ICMP has no ports to rewrite */
     rewrite(skb, packet, false, &router);
 }
 

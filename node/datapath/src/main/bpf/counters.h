@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
-/* How much pods send and receive. */
+/* Per-pod traffic counters. */
 #pragma once
 #include "packet.h"
 
-/* What the bill calls the other side. */
+/* Classifies a remote address for billing. */
 static __always_inline enum traffic traffic_with(const struct pod *pod, const struct node *node, __be32 remote)
 {
     if ((remote & node->zone_mask) != node->zone)
@@ -17,7 +17,7 @@ static __always_inline void add(__u32 counter, bool outgoing, enum traffic kind,
     struct traffic_bytes *counted = bpf_map_lookup_elem(&counters, &counter);
     if (!counted || kind >= KINDS_OF_TRAFFIC)
         return;
-    /* each processor has its own */
+    /* The map is per CPU, so no atomics are needed. */
     if (outgoing)
         counted->sent[kind] += bytes;
     else

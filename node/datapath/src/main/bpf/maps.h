@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
-/* What the programs know and what they tell. Java writes and reads it (Datapath, ServiceMaps); layouts have to agree. */
+/* The maps shared with Java. The layouts must match Datapath and ServiceMaps. */
 #pragma once
 #include <stdbool.h>
 #include <linux/bpf.h>
@@ -8,12 +8,12 @@
 
 enum peer { EVERYONE, PODS, OUTSIDE };
 enum icmp { ICMP_UNREACHABLE = 3, ICMP_REDIRECT = 5, ICMP_TIME_EXCEEDED = 11, ICMP_PARAMETER_PROBLEM = 12 };
-/* Whom a pod talks to, as the bill tells them apart. */
+/* Billing classes. */
 enum traffic { PROJECT, ZONE, INTERNET, KINDS_OF_TRAFFIC };
 /* Why a packet was dropped: by a policy in either direction, or by a limit of perimeter.h. */
 enum refused { INCOMING, OUTGOING, TOO_MANY_QUESTIONS, BLOCKED_RANGE, BLOCKED_MAIL, TOO_MANY_CONNECTIONS };
 
-/* The node and its zone; addresses in network order. */
+/* The node's network configuration, with addresses in network byte order. */
 struct node {
     __be32 zone, zone_mask;
     __be32 nodes, nodes_mask;
@@ -37,11 +37,11 @@ struct pod {
     __u8 reaches_api;
     __u8 unused;
     __u32 counter;
-    __u64 ingress, egress; /* rulesets; 0: open */
+    __u64 ingress, egress; /* ruleset IDs; 0 allows everything */
     __u64 project;
 };
 
-/* What is known of an address in the zone. */
+/* The pod group and project of an address. */
 struct identity {
     __u64 group, project;
 };
@@ -52,8 +52,8 @@ struct rule_key {
 };
 
 struct rule {
-    __u64 set;           /* PODS: whose groups are meant */
-    __be32 block, mask;  /* OUTSIDE */
+    __u64 set;           /* for PODS: the set of pod groups */
+    __be32 block, mask;  /* for OUTSIDE */
     __u16 from, to;      /* ports */
     __u8 protocol;       /* 0: all */
     __u8 peer;
@@ -71,7 +71,7 @@ struct flow {
     __u32 protocol;
 };
 
-/* An address and a port; no address: nobody. */
+/* An endpoint. Address 0 means none. */
 struct target {
     __be32 address;
     __be16 port;
@@ -80,7 +80,7 @@ struct target {
 
 struct state {
     __u64 last;
-    struct target as; /* the Service that the pod takes the other side for; in `clients`, the other name of that side */
+    struct target as; /* the Service address that the pod sees; in `clients`, the mapped endpoint */
 };
 
 struct service_port {
@@ -94,7 +94,7 @@ struct service_port {
 struct service {
     __u64 set;
     __u32 count;
-    __u32 sticky_seconds; /* how long a pod stays with a replica; 0: for a connection */
+    __u32 sticky_seconds; /* session affinity timeout; 0: none */
 };
 
 struct target_key {
@@ -114,11 +114,11 @@ struct sticky {
 
 struct choice {
     struct target to;
-    struct target as; /* for a pod that is a replica itself: as whom it answers */
+    struct target as; /* for hairpin replies: the source address to use */
     __u64 last;
 };
 
-/* Later fragments have no ports; they go where the first one went. */
+/* Identifies a datagram. Later fragments have no ports, so they reuse the first one's translation. */
 struct fragment {
     __u32 link;
     __be32 remote;
@@ -127,7 +127,7 @@ struct fragment {
     __u8 outgoing;
 };
 
-/* Who talks to whom; no ports in what has none. */
+/* A packet's addresses and ports. */
 struct ends {
     __be32 source, target;
     __be16 source_port, target_port;
@@ -139,14 +139,14 @@ struct like {
     __u32 protocol;
 };
 
-/* How the packets of a connection between two pods of this node go on, once the first has been looked at in full. */
+/* A fast path entry for a connection between two pods of this node. Its key is `struct like`. */
 struct way {
-    __u64 since; /* in the kernel's own ticks */
+    __u64 since; /* in jiffies */
     __u32 change;
-    __u32 link; /* of the pod that it leads to */
-    struct ends ends; /* as that pod sees them */
+    __u32 link; /* the receiver's veth */
+    struct ends ends; /* as the receiver sees them */
     __u8 sender[ETH_ALEN], receiver[ETH_ALEN];
-    __u32 sent, received; /* where the bytes are counted */
+    __u32 sent, received; /* counter indexes */
     __u32 traffic;
     __u32 unused;
 };
@@ -155,7 +155,7 @@ struct traffic_bytes {
     __u64 sent[KINDS_OF_TRAFFIC], received[KINDS_OF_TRAFFIC];
 };
 
-/* A pod of this node whose link holds nothing back: packets reach it without going through the node. */
+/* A local pod without an ingress bandwidth limit, to which packets can be redirected directly. */
 struct near {
     __u32 link;
     __u8 mac[ETH_ALEN];
@@ -182,7 +182,7 @@ struct refusal {
 
 MAP(place, BPF_MAP_TYPE_ARRAY, __u32, struct node, 1, 0); /* earlier versions have pinned a smaller one as `nodes` */
 MAP(blocked, BPF_MAP_TYPE_LPM_TRIE, struct prefix, __u8, 16384, BPF_F_NO_PREALLOC);
-MAP(changes, BPF_MAP_TYPE_ARRAY, __u32, __u32, 1, 0); /* another number after each change of the maps below */
+MAP(changes, BPF_MAP_TYPE_ARRAY, __u32, __u32, 1, 0); /* a generation number that invalidates `ways` */
 MAP(pods, BPF_MAP_TYPE_HASH, __u32, struct pod, 4096, BPF_F_NO_PREALLOC);
 MAP(nearby, BPF_MAP_TYPE_HASH, __be32, struct near, 4096, BPF_F_NO_PREALLOC);
 MAP(groups, BPF_MAP_TYPE_HASH, __be32, struct identity, 262144, BPF_F_NO_PREALLOC);
@@ -194,11 +194,11 @@ MAP(targets, BPF_MAP_TYPE_HASH, struct target_key, struct target, 262144, BPF_F_
 MAP(serving, BPF_MAP_TYPE_HASH, struct serving, __u8, 262144, BPF_F_NO_PREALLOC);
 MAP(choices, BPF_MAP_TYPE_LRU_HASH, struct flow, struct choice, 65536, 0);
 MAP(stickies, BPF_MAP_TYPE_LRU_HASH, struct sticky, struct choice, 16384, 0);
-MAP(clients, BPF_MAP_TYPE_LRU_HASH, struct flow, struct state, 32768, 0); /* two entries for each */
+MAP(clients, BPF_MAP_TYPE_LRU_HASH, struct flow, struct state, 32768, 0); /* two entries per client */
 MAP(fragments, BPF_MAP_TYPE_LRU_HASH, struct fragment, __be32, 4096, 0);
 MAP(ways, BPF_MAP_TYPE_LRU_HASH, struct like, struct way, 65536, 0);
 MAP(questions, BPF_MAP_TYPE_LRU_HASH, __u32, __u64, 4096, 0);
 MAP(connections, BPF_MAP_TYPE_LRU_HASH, __u32, __u64, 4096, 0);
 MAP(counters, BPF_MAP_TYPE_PERCPU_ARRAY, __u32, struct traffic_bytes, 1024, 0);
-MAP(traffic, BPF_MAP_TYPE_PERCPU_HASH, __u32, struct traffic_bytes, 4096, BPF_F_NO_PREALLOC); /* of earlier versions */
+MAP(traffic, BPF_MAP_TYPE_PERCPU_HASH, __u32, struct traffic_bytes, 4096, BPF_F_NO_PREALLOC); /* counters of earlier versions */
 MAP(refusals, BPF_MAP_TYPE_LRU_HASH, struct refusal, __u64, 1024, 0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
-/* What a packet says, and how it is made to say something else. */
+/* Packet parsing and address rewriting. */
 #pragma once
 #include <linux/if_packet.h>
 #include <linux/in.h>
@@ -25,11 +25,11 @@ struct packet {
     __be16 source_port, target_port;
     __be16 id;
     __u8 protocol;
-    bool opens;    /* the first packet of a TCP connection */
-    bool follows;  /* belongs to another packet: a later fragment, or an error about what was sent */
+    bool opens;    /* a TCP SYN without ACK */
+    bool follows;  /* a later fragment, or an ICMP error */
     bool has_more; /* the first fragment of several */
-    __u32 at;      /* where what IP carries begins; 0: in an earlier fragment */
-    __u32 headers; /* bytes that each segment of a bundle has again on the wire */
+    __u32 at;      /* offset of the transport header; 0 in later fragments */
+    __u32 headers; /* header bytes that each GSO segment repeats */
 };
 
 static __always_inline bool read_packet(struct __sk_buff *skb, struct packet *packet)
@@ -41,7 +41,7 @@ static __always_inline bool read_packet(struct __sk_buff *skb, struct packet *pa
     packet->target = ip.daddr;
     packet->protocol = ip.protocol;
     packet->id = ip.id;
-    /* nobody can put the rest together without the first fragment, and that has to pass the rules */
+    /* Later fragments are useless without the first, which must pass the policies. */
     if (ip.frag_off & bpf_htons(FRAGMENT_OFFSET)) {
         packet->follows = true;
         return true;
@@ -54,7 +54,7 @@ static __always_inline bool read_packet(struct __sk_buff *skb, struct packet *pa
         __u8 type;
         if (bpf_skb_load_bytes(skb, at, &type, sizeof(type)) < 0)
             return false;
-        /* nodes would tell pods a shorter way than the one by which Services are found */
+        /* A redirect would make the pod bypass Service translation. */
         if (type == ICMP_REDIRECT)
             return false;
         packet->follows = type == ICMP_UNREACHABLE || type == ICMP_TIME_EXCEEDED || type == ICMP_PARAMETER_PROBLEM;
@@ -78,7 +78,9 @@ static __always_inline bool read_packet(struct __sk_buff *skb, struct packet *pa
     return true;
 }
 
-/* Gives a packet another source or target. Checksums change by the difference: those of bundles are not whole yet. */
+/*
+ * Rewrites the source or destination. Checksums are updated incrementally, because those of GSO packets are partial.
+ */
 static __always_inline void rewrite(struct __sk_buff *skb, struct packet *packet, bool source, const struct target *to)
 {
     __be32 address = source ? packet->source : packet->target;
@@ -103,7 +105,7 @@ static __always_inline void rewrite(struct __sk_buff *skb, struct packet *packet
     }
 }
 
-/* The beginning of the packet that an error is about. */
+/* The original headers quoted in an ICMP error. */
 struct quote {
     struct iphdr ip;
     __be16 source_port, target_port;
@@ -116,7 +118,7 @@ static __always_inline bool read_quote(struct __sk_buff *skb, const struct packe
         && bpf_skb_load_bytes(skb, at + quote->ip.ihl * 4, &quote->source_port, 2 * sizeof(__be16)) == 0;
 }
 
-/* The sum of the quoted header stays as it is, so only the port changes that of the error. */
+/* The quoted IP header's sum is unchanged, so only the port affects the ICMP checksum. */
 static __always_inline void rewrite_quote(struct __sk_buff *skb, const struct packet *error, const struct quote *quote, bool source,
                                           const struct target *to)
 {
@@ -134,7 +136,7 @@ static __always_inline bool is_error(const struct packet *packet)
     return packet->follows && packet->protocol == IPPROTO_ICMP && packet->at;
 }
 
-/* As it crosses the wire: a bundle of segments is as many packets there, each with its headers. */
+/* Returns the size on the wire, where each GSO segment has its own headers. */
 static __always_inline __u64 wire_bytes(const struct __sk_buff *skb, __u32 headers)
 {
     return skb->gso_segs > 1 ? skb->len + (__u64)(skb->gso_segs - 1) * headers : skb->len;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
-/* Who may talk to whom. */
+/* Network policy enforcement and connection tracking. */
 #pragma once
 #include "perimeter.h"
 #include "region.h"
@@ -27,8 +27,8 @@ static __always_inline bool is_beyond_zone(const struct node *node, __be32 addre
 }
 
 /*
- * Whether a ruleset lets a remote address reach a port, or be reached at it. Not static, so that the kernel checks it once and not again
- * for every way that leads here.
+ * Whether a ruleset allows traffic with a remote address on a port. It is not static, so that the verifier checks it
+ * once instead of once per call path.
  */
 __noinline int allows(__u64 project, __u64 ruleset, __u32 remote, __u32 protocol, __u32 port)
 {
@@ -56,7 +56,7 @@ __noinline int allows(__u64 project, __u64 ruleset, __u32 remote, __u32 protocol
             if (bpf_map_lookup_elem(&members, &member))
                 return 1;
         }
-        /* a block of addresses never opens one project to another */
+        /* An ipBlock never matches a pod, so it cannot connect two projects. */
         if (rule->peer == OUTSIDE && outside && (remote & rule->mask) == rule->block)
             return 1;
     }
@@ -76,8 +76,8 @@ static __always_inline int refuse(__u32 link, __be32 remote, __u8 protocol, __u1
 }
 
 /*
- * The API server runs on a trusted machine, behind its own Service. Policies are written for the port of that Service as often as
- * for the server's own, which they cannot know.
+ * Whether the pod may reach the API server through its Service. Policies may name either the Service's port or the
+ * server's, which their authors cannot know.
  */
 static __always_inline bool asks_api(const struct pod *pod, const struct node *node, const struct flow *flow, const struct target *as)
 {
@@ -87,9 +87,8 @@ static __always_inline bool asks_api(const struct pod *pod, const struct node *n
 }
 
 /*
- * Whether a packet passes.
- *
- * as: going out, the Service that the pod sent it to; coming in, the one that it waits for an answer of
+ * Returns the tc verdict for a packet. For egress, `as` is the Service that the pod addressed. For ingress, it is set
+ * to the Service from which the pod expects the reply.
  */
 static __always_inline int decide(__u32 link, const struct pod *pod, const struct node *node, const struct packet *packet,
                                   bool outgoing, struct target *as)
@@ -116,7 +115,7 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
     __u16 port = bpf_ntohs(packet->target_port);
     bool allowed;
     if (is_trusted(node, flow.remote)) {
-        /* of a node, pods need names and the API; at port 0 it says for a Service that nobody is there */
+        /* Pods need only ICMP, DNS and the API here. Port 0 rejects connections to Services without endpoints. */
         allowed = !outgoing || packet->protocol == IPPROTO_ICMP || (port == 0 && as->address)
             || (port == DNS_PORT && (packet->protocol == IPPROTO_UDP || packet->protocol == IPPROTO_TCP))
             || asks_api(pod, node, &flow, as);
@@ -124,7 +123,7 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
         allowed = !outgoing && allows(pod->project, pod->ingress, flow.remote, packet->protocol, port);
     } else {
         allowed = allows(pod->project, outgoing ? pod->egress : pod->ingress, flow.remote, packet->protocol, port);
-        /* a connection that `flows` has forgotten goes on if it could begin now, whoever began it */
+        /* A connection evicted from `flows` continues if either side could open it now. */
         if (!allowed && packet->protocol == IPPROTO_TCP && !packet->opens)
             allowed = allows(pod->project, outgoing ? pod->ingress : pod->egress, flow.remote, packet->protocol,
                              bpf_ntohs(packet->source_port));

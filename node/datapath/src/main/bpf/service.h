@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
-/* Services: which replica a packet goes to, and how the answer comes to look as if the Service had sent it. */
+/* Service load balancing: selects a replica, and makes replies appear to come from the Service. */
 #pragma once
 #include "policy.h"
 
@@ -14,7 +14,7 @@ static __always_inline struct fragment fragment_of(__u32 link, const struct pack
     };
 }
 
-/* A first fragment leaves word of the address that it is given, if any, and the later ones get the same. */
+/* Records the translated address of a first fragment, or applies it to a later one. */
 static __always_inline void like_first_fragment(const struct fragment *fragment, const struct packet *packet, struct target *given)
 {
     if (packet->follows) {
@@ -24,7 +24,7 @@ static __always_inline void like_first_fragment(const struct fragment *fragment,
     } else if (packet->has_more && given->address) {
         bpf_map_update_elem(&fragments, fragment, &given->address, BPF_ANY);
     } else if (packet->has_more) {
-        bpf_map_delete_elem(&fragments, fragment); /* of an earlier datagram with the same number */
+        bpf_map_delete_elem(&fragments, fragment); /* a stale entry with the same IP ID */
     }
 }
 
@@ -36,7 +36,7 @@ static __always_inline bool serves(const struct service *service, const struct t
     return bpf_map_lookup_elem(&serving, &key);
 }
 
-/* A node port is the same at every node, and is kept without an address. */
+/* Node ports are the same on every node, so their key has address 0. */
 static __always_inline struct service_port service_port_of(const struct node *node, const struct packet *packet)
 {
     return (struct service_port){
@@ -57,7 +57,7 @@ static __always_inline struct flow flow_to_service(__u32 link, const struct pack
     };
 }
 
-/* Whether a packet is for a Service at a node's address, or belongs to a connection that was. */
+/* Whether a packet is for a node port, or belongs to a connection that was. */
 static __always_inline bool asks_node_port(__u32 link, const struct node *node, const struct packet *packet)
 {
     if (!is_node(node, packet->target))
@@ -74,8 +74,8 @@ static __always_inline bool asks_node_port(__u32 link, const struct node *node, 
 }
 
 /*
- * Which replica a packet for a Service goes to. A choice holds while the replica serves, so that no datagram follows a dead one; an open TCP
- * connection stays to its end.
+ * Selects the replica for a packet. Datagrams keep their replica only while it serves. An open TCP connection keeps it
+ * until it closes.
  */
 static __always_inline void choose(__u32 link, const struct node *node, const struct packet *packet, struct flow *flow,
                                    struct choice *choice)
@@ -89,7 +89,7 @@ static __always_inline void choose(__u32 link, const struct node *node, const st
         return;
     }
     choice->last = bpf_ktime_get_ns();
-    /* nobody: the node's kernel answers that the connection is refused */
+    /* Without a replica, the node's kernel refuses the connection. */
     choice->to = (struct target){.address = node->gateway};
     if (service && service->count) {
         struct choice *before = service->sticky_seconds ? bpf_map_lookup_elem(&stickies, &sticky) : 0;
@@ -108,7 +108,7 @@ static __always_inline void choose(__u32 link, const struct node *node, const st
     bpf_map_update_elem(&choices, flow, choice, BPF_ANY);
 }
 
-/* Into the pod that it came from. */
+/* Redirects the packet to the pod that sent it. */
 static __always_inline int back(struct __sk_buff *skb, __u32 link, const struct ethhdr *ethernet)
 {
     bpf_skb_store_bytes(skb, offsetof(struct ethhdr, h_dest), ethernet->h_source, ETH_ALEN, 0);
@@ -117,7 +117,10 @@ static __always_inline int back(struct __sk_buff *skb, __u32 link, const struct 
     return bpf_redirect_peer(link, 0);
 }
 
-/* A pod that is a replica of the Service that it asks talks to the Service from both ends, else it would answer itself past us. */
+/*
+ * Hairpin NAT for a pod that is its own Service's replica. Both addresses are rewritten, or the reply would bypass this
+ * program.
+ */
 static __always_inline int to_itself(struct __sk_buff *skb, __u32 link, const struct ethhdr *ethernet,
                                      struct packet *packet, const struct choice *choice)
 {
@@ -143,7 +146,7 @@ static __always_inline int to_itself(struct __sk_buff *skb, __u32 link, const st
     return back(skb, link, ethernet);
 }
 
-/* An error about a packet that went to a replica is told of the Service, or the pod would not know what it is about. */
+/* Restores the Service's address in an ICMP error, so that the pod can match it to a socket. */
 static __always_inline void translate_error(struct __sk_buff *skb, __u32 link, const struct packet *packet)
 {
     struct quote quote;

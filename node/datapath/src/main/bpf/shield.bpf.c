@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
 /*
- * Stands at a machine's outer interface, before the kernel has spent anything on a packet. It judges only what goes to the router's ports:
- * whatever else comes, and whatever it does not understand, passes. Java writes and reads the maps (Shield); layouts have to agree.
+ * An XDP filter on a machine's external interface, which runs before the kernel's network stack. It inspects only
+ * packets for the router's ports. All others pass, including those that it cannot parse. The map layouts must match
+ * Shield in Java.
  */
 #include <stdbool.h>
 #include <linux/bpf.h>
@@ -66,7 +67,7 @@ struct {
     __type(value, __u64);
 } outcomes SEC(".maps");
 
-/* A SYN with its options; then the answer in its place. */
+/* Holds a SYN with its options, and later the SYN-ACK. */
 union segment {
     struct tcphdr tcp;
     __be32 words[MAX_TCP_WORDS];
@@ -82,7 +83,10 @@ static __always_inline int count(__u32 outcome, int action)
     return action;
 }
 
-/* Services that answer a forged question with much more. No client asks from their ports, but a name server may ask another from 53. */
+/*
+ * Matches the source ports of services used for amplification attacks. No client uses them, but name servers may query
+ * each other from port 53.
+ */
 static __always_inline bool is_reflection(const struct udphdr *udp)
 {
     switch (bpf_ntohs(udp->source)) {
@@ -106,7 +110,7 @@ static __always_inline bool is_malformed(const struct tcphdr *tcp)
     return tcp->doff < sizeof(*tcp) / 4 || (tcp->syn && (tcp->fin || tcp->rst)) || !(tcp->syn || tcp->ack || tcp->rst);
 }
 
-/* A lost update between processors lets one packet more through. */
+/* A race between CPUs lets one extra packet through. */
 static __always_inline bool is_over_rate(const struct source *source, bool is_v4, __u64 cost)
 {
     struct client client = {{source->address[0], source->address[1], is_v4 ? source->address[3] : 0}};
@@ -129,8 +133,8 @@ static __always_inline __u16 fold(__u32 sum)
 }
 
 /*
- * The kernel's own cookie, which it has only while the listener's queue of half-open connections is full. Else a negative number: then
- * the SYN goes its usual way, and keeps window scaling, which a cookie from here has no room for.
+ * Returns the kernel's SYN cookie, which exists only while the listener's SYN queue is full. Otherwise the result is
+ * negative and the SYN passes, keeping the window scaling that this cookie cannot encode.
  */
 static __always_inline __s64 cookie_for(struct xdp_md *ctx, struct bpf_sock_tuple *tuple, __u32 tuple_bytes, void *ip, __u32 ip_bytes,
                                         const struct tcphdr *tcp, union segment *copy)
@@ -150,13 +154,13 @@ static __always_inline __s64 cookie_for(struct xdp_md *ctx, struct bpf_sock_tupl
     if (!listener)
         return -1;
     __u32 bytes = words * 4;
-    asm volatile("" : "+r"(bytes)); /* so that the verifier sees these bounds on the very register */
+    asm volatile("" : "+r"(bytes)); /* makes the verifier see the bounds on this register */
     __s64 cookie = bytes < sizeof(*tcp) || bytes > sizeof(*copy) ? -1 : bpf_tcp_gen_syncookie(listener, ip, ip_bytes, &copy->tcp, bytes);
     bpf_sk_release(listener);
     return cookie;
 }
 
-/* Turns the SYN into its SYN-ACK. The addresses are summed for the checksum, in whichever order. */
+/* Turns the SYN into its SYN-ACK. The order of the addresses does not affect the checksum. */
 static __always_inline void turn(union segment *segment, __s64 cookie, __be32 *addresses, __u32 address_bytes)
 {
     struct tcphdr syn = segment->tcp;
@@ -168,7 +172,6 @@ static __always_inline void turn(union segment *segment, __s64 cookie, __be32 *a
     segment->tcp.check = fold(bpf_csum_diff(0, 0, segment->words, ANSWER_WORDS * 4, sum));
 }
 
-/* Sends the headers back to where the packet came from. */
 static __always_inline int send_back(struct xdp_md *ctx, const void *ip, __u32 ip_bytes, const union segment *segment)
 {
     int bytes = ETH_HLEN + ip_bytes + ANSWER_WORDS * 4;
@@ -215,7 +218,7 @@ static __always_inline int answer_v6(struct xdp_md *ctx, struct ipv6hdr *ip, con
     return send_back(ctx, &back, sizeof(back), &segment);
 }
 
-/* Cheapest first. Nothing is kept of a source unless the operator has set a rate. */
+/* Runs the cheapest checks first. Per-source state is kept only if a rate limit is set. */
 static __always_inline int judge(struct xdp_md *ctx, void *ip, bool is_v4, __u8 protocol, void *transport, const struct source *source)
 {
     void *end = (void *)(long)ctx->data_end;

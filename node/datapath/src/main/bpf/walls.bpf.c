@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
 /*
- * Walls around pods, Services in front of them, and counters. Two programs sit on the node's end of each pod's link: from_pod sees what the
- * pod sends, to_pod what it is sent from elsewhere. A pod without an entry in `pods` neither sends nor receives. What a pod sends to a
- * Service goes on to one of its replicas, and what comes back looks as if the Service had sent it; all of that happens at the pod that asked.
+ * The tc programs for network policies, Services and traffic counters. Both attach to the node's end of each pod's
+ * veth: from_pod handles what the pod sends, and to_pod what it receives. A pod without an entry in `pods` can do
+ * neither. Service addresses are translated in both directions at the client pod's veth.
  */
 #include "clients.h"
 #include "service.h"
@@ -11,7 +11,7 @@
 #define ARP_SENDER_MAC 22
 #define ARP_SENDER_IP 28
 
-/* What a pod sends has to come from the pod: others believe the address. */
+/* The egress path. It drops spoofed sources, because receivers trust the address. */
 __noinline int leave(struct __sk_buff *skb)
 {
     __u32 link = skb->ifindex;
@@ -46,7 +46,7 @@ __noinline int leave(struct __sk_buff *skb)
             choose(link, node, &packet, &flow, &choice);
         }
         like_first_fragment(&fragment, &packet, &choice.to);
-        if (!choice.to.address) /* a fragment whose first one was not seen */
+        if (!choice.to.address) /* the first fragment was not seen */
             return TC_ACT_SHOT;
         if (choice.to.address == pod->address)
             return to_itself(skb, link, &ethernet, &packet, &choice);
@@ -71,7 +71,7 @@ __noinline int leave(struct __sk_buff *skb)
     return verdict;
 }
 
-/* What a pod is sent. */
+/* The ingress path. */
 __noinline int enter(struct __sk_buff *skb, __u32 link)
 {
     struct pod *pod = bpf_map_lookup_elem(&pods, &link);
@@ -82,7 +82,7 @@ __noinline int enter(struct __sk_buff *skb, __u32 link)
     struct packet packet = {};
     __u32 first = 0;
     struct node *node = bpf_map_lookup_elem(&place, &first);
-    /* a bridge sends to everybody what it cannot place */
+    /* A bridge floods packets for unknown destinations to all pods. */
     if (!node || skb->protocol != bpf_htons(ETH_P_IP) || !read_packet(skb, &packet) || packet.target != pod->address)
         return TC_ACT_SHOT;
     bool may_be_relayed = packet.protocol == IPPROTO_UDP && !packet.follows && is_trusted(node, packet.source);

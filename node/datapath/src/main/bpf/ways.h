@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only OR MIT
 /*
- * The short way between two pods of a node. The first packets of a connection are looked at in full, at both ends; those that are like them
- * go the same way, until the maps say something new or a second has passed. Nothing is decided here.
+ * The fast path between two pods of a node. A connection's first packets pass the full checks at both ends. Later ones
+ * reuse the result until the maps change or the entry expires. No policy is evaluated here.
  */
 #pragma once
 #include "counters.h"
 #include "policy.h"
 
-/* From a tenth of a second to a whole one, as the kernel was built. */
+/* Between 0.1 and 1 second, depending on the kernel's HZ. */
 #define WAY_TICKS 100
 
-/* Whether others will be like this packet: it is whole, and opens nothing. */
+/* Reads the fast path key. Only unfragmented UDP and non-SYN TCP without IP options qualify. */
 static __always_inline bool read_like(const struct __sk_buff *skb, struct like *like, __u32 *headers)
 {
     void *data = (void *)(long)skb->data;
@@ -39,7 +39,7 @@ static __always_inline bool read_like(const struct __sk_buff *skb, struct like *
     return true;
 }
 
-/* Into another pod, past its link. */
+/* Redirects into another pod, bypassing its to_pod hook. */
 static __always_inline int into(struct __sk_buff *skb, __u32 link)
 {
     if (skb->pkt_type != PACKET_HOST)
@@ -47,7 +47,7 @@ static __always_inline int into(struct __sk_buff *skb, __u32 link)
     return bpf_redirect_peer(link, 0);
 }
 
-/* What a checksum changes by when something that it covers becomes something else. */
+/* The one's complement checksum delta for replacing a value. */
 static __always_inline __u64 difference(__u32 from, __u32 to)
 {
     return (__u64)(__u32)~from + to;
@@ -59,7 +59,7 @@ static __always_inline __u32 folded(__u64 sum, __u32 bits)
     return (sum >> bits) + (sum & ((1ULL << bits) - 1));
 }
 
-/* Makes a packet look as the pod at the other end sees it. */
+/* Applies the cached address translation. */
 static __always_inline bool change_ends(struct __sk_buff *skb, const struct like *like, const struct way *way)
 {
     const struct ends *was = &like->ends;
@@ -88,7 +88,7 @@ static __always_inline bool change_ends(struct __sk_buff *skb, const struct like
     return true;
 }
 
-/* Sends a packet the way of those before it; TC_ACT_UNSPEC when there is none. */
+/* Forwards a packet on the fast path, or returns TC_ACT_UNSPEC without a valid entry. */
 static __noinline int follow(struct __sk_buff *skb, const struct like *like, __u32 headers, __u32 change)
 {
     struct way *way = bpf_map_lookup_elem(&ways, like);
@@ -102,7 +102,7 @@ static __noinline int follow(struct __sk_buff *skb, const struct like *like, __u
     return change_ends(skb, like, way) ? into(skb, way->link) : TC_ACT_SHOT;
 }
 
-/* Packets like this one go as it went. */
+/* Caches this packet's translation and destination. */
 static __noinline void remember(const struct __sk_buff *skb, const struct like *like, __u32 change,
                                      const struct near *near)
 {

@@ -30,11 +30,14 @@ import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * The walls in the kernel. Programs and maps stay when the agent ends: they go on as they are until the next one takes them up. Layouts as
- * in {@code walls.bpf.c}.
+ * Loads the eBPF programs for network policies and Services, and maintains their maps. Programs and maps are pinned, so
+ * they keep working unchanged while no agent runs. The layouts must match {@code maps.h}. Map access is synchronized.
  */
 public final class Datapath {
-    /** With another layout of the maps comes another folder; programs of an earlier one keep its maps until they are replaced. */
+    /**
+     * The pin folder, which must change with the map layout. Running programs keep their old maps until they are
+     * replaced.
+     */
     private static final String LAYOUT = "walls-2";
 
     private static final List<String> EARLIER_LAYOUTS = List.of("walls-1");
@@ -68,21 +71,21 @@ public final class Datapath {
     private final ServiceMaps services;
 
     /**
-     * Loads the programs, with what is in the maps of those before them.
+     * Loads the programs and reuses existing pinned maps.
      *
-     * @param pins folder on a BPF file system
+     * @param pins a folder on a BPF file system
      */
     public Datapath(Path pins, Place place) {
         this(pins, place, Perimeter.ofLocalZone(place));
     }
 
-    /** The same for a node that does not trust all other nodes. */
+    /** Loads the programs for a node that does not trust all other nodes. */
     public Datapath(Path pins, Place place, Perimeter perimeter) {
         Libbpf libbpf = new Libbpf();
         hooks = new Hooks(libbpf, pins.resolve("links"));
         LoadedObject object = new LoadedObject(libbpf, OBJECT, pins.resolve(LAYOUT));
-        // from now on it would complain of each link that has its hook already
-        libbpf.bePlain();
+        // libbpf would otherwise log an error for each hook that already exists.
+        libbpf.disableLogging();
         fromPod = object.program("from_pod");
         toPod = object.program("to_pod");
         pods = object.map("pods", 4, 40);
@@ -107,9 +110,9 @@ public final class Datapath {
     }
 
     /**
-     * A pod and its walls.
+     * A pod and its compiled policies.
      *
-     * @param reachesApi whether it may connect to the API server, as far as its policies let it
+     * @param reachesApi whether it may connect to the API server, subject to those policies
      */
     public record Walled(PodLink link, Walls walls, boolean reachesApi) {
 
@@ -118,22 +121,25 @@ public final class Datapath {
         }
     }
 
-    /** Puts both programs on a pod's link, in the place of those that are there. Until {@link #apply} knows the pod, nothing passes. */
+    /** Attaches or replaces both programs on a pod's veth. Nothing passes until {@link #apply} includes the pod. */
     public void attach(int link) {
         hooks.attach(link, fromPod, toPod);
     }
 
     /**
-     * Makes the walls as they should be. What is new comes before what speaks of it, and what is old goes last: no packet meets half a
-     * change.
+     * Installs the given policies. Entries are added before references to them and removed afterwards, so no packet
+     * sees a dangling reference.
      *
-     * @param sets groups of each set that the rules speak of
+     * @param sets the group IDs of each set that the rules reference
      */
     public synchronized void apply(List<Walled> wanted, List<PodGroup> all, Map<Long, Set<Long>> sets) {
         apply(wanted, listedGroups.update(all).delta(), sets);
     }
 
-    /** The same, given only the groups that have changed. If a write fails, the next call completes it without being given them again. */
+    /**
+     * Installs policies, given only the changed groups. The next call completes a failed write without needing them
+     * again.
+     */
     public synchronized void apply(List<Walled> wanted, Delta<PodGroup> changed, Map<Long, Set<Long>> sets) {
         groups.record(changed, Datapath::identities);
         Map<ByteBuffer, ByteBuffer> membersWanted = new HashMap<>();
@@ -163,7 +169,7 @@ public final class Datapath {
         rules.keepOnly(rulesWanted);
         members.keepOnly(membersWanted);
         groups.removeObsolete();
-        tellChange();
+        invalidateFastPath();
         if (isAnyGone) {
             hooks.forgetGone();
         }
@@ -176,15 +182,15 @@ public final class Datapath {
         peers.put(wanted);
     }
 
-    /** Where connections to Services go from now on; those that are open stay with their replicas. */
+    /** Replaces the Service ports. Open TCP connections keep their replicas. */
     public synchronized void balance(List<ServicePort> wanted) {
         balance(listedPorts.update(wanted).delta());
     }
 
-    /** The same, given only the ports that have changed. If a write fails, the next call completes it without being given them again. */
+    /** Applies changed Service ports. The next call completes a failed write without needing them again. */
     public synchronized void balance(Delta<ServicePort> changed) {
         services.apply(changed);
-        tellChange();
+        invalidateFastPath();
     }
 
     /** Replaces the ranges outside the zone that no pod may reach. This also cuts established connections. */
@@ -200,12 +206,12 @@ public final class Datapath {
         blocked.keepOnly(wanted);
     }
 
-    /** What pods have sent and received, by the index of their link. */
+    /** Returns each pod's traffic by interface index. */
     public synchronized Map<Integer, Traffic> traffic() {
         return traffic.read();
     }
 
-    /** What was kept back since this was asked last. */
+    /** Returns the drops since the last call. */
     public synchronized List<Refused> takeRefused() {
         List<Refused> found = new ArrayList<>();
         refusals.take().forEach((key, count) -> {
@@ -228,13 +234,13 @@ public final class Datapath {
         return found;
     }
 
-    /** Descriptor of a program, for tests that give it packets. */
+    /** Returns a program's file descriptor, for tests. */
     int program(boolean isFromPod) {
         return isFromPod ? fromPod : toPod;
     }
 
-    /** What the programs remember of connections counts no more; they look at the next packet in full. */
-    private void tellChange() {
+    /** Invalidates the fast path, so the next packets get the full checks. */
+    private void invalidateFastPath() {
         ByteBuffer key = Layout.number(0);
         int before = changes.present()
                 .getOrDefault(key, key)

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Puts programs on links, in the place of those that are there. Linux 6.6 and later has hooks that nobody else's rules get in the way of (TCX);
- * they hold as long as their file does. Earlier kernels have the queueing discipline {@code clsact}.
+ * Attaches or replaces programs on interfaces. It prefers TCX (Linux 6.6), which other software's tc rules cannot
+ * disturb and which stays attached while it is pinned. Earlier kernels use the {@code clsact} qdisc.
  */
 final class Hooks {
     private static final int INGRESS = 1;
@@ -26,7 +26,7 @@ final class Hooks {
     private static final int REPLACE = 1;
     private static final int EXISTS = -17;
     private static final int INFO_BYTES = 64;
-    /** Where the number of the link is, 0 when the link is gone. */
+    /** The offset of the interface index, which is 0 once the interface is deleted. */
     private static final int INFO_LINK = 16;
 
     private final Path files;
@@ -35,9 +35,9 @@ final class Hooks {
     private final MethodHandle destroyHook;
     private final MethodHandle attach;
     private final MethodHandle createLink;
-    private final MethodHandle tell;
+    private final MethodHandle getInfo;
 
-    /** @param files folder on a BPF file system */
+    /** Pins hooks in {@code files}, a folder on a BPF file system. */
     Hooks(Libbpf libbpf, Path files) {
         this.files = files;
         pins = new Pins(libbpf);
@@ -45,7 +45,7 @@ final class Hooks {
         destroyHook = libbpf.code("bpf_tc_hook_destroy", ADDRESS);
         attach = libbpf.code("bpf_tc_attach", ADDRESS, ADDRESS);
         createLink = libbpf.code("bpf_link_create", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
-        tell = libbpf.code("bpf_obj_get_info_by_fd", JAVA_INT, ADDRESS, ADDRESS);
+        getInfo = libbpf.code("bpf_obj_get_info_by_fd", JAVA_INT, ADDRESS, ADDRESS);
     }
 
     void attach(int link, int fromPod, int toPod) {
@@ -61,7 +61,7 @@ final class Hooks {
         putClsact(link, EGRESS, toPod);
     }
 
-    /** The hooks of links that are gone are gone, too, but for their files. */
+    /** Removes the pins of deleted interfaces. */
     void forgetGone() {
         if (!Files.isDirectory(files)) {
             return;
@@ -82,13 +82,13 @@ final class Hooks {
             int hook = pins.open(file);
             MemorySegment info = arena.allocate(INFO_BYTES, Long.BYTES);
             MemorySegment length = arena.allocateFrom(JAVA_INT, INFO_BYTES);
-            int code = Libbpf.call(tell, hook, info, length);
+            int code = Libbpf.call(getInfo, hook, info, length);
             pins.close(hook);
             return code != 0 || info.get(JAVA_INT, INFO_LINK) != 0;
         }
     }
 
-    /** Says whether the kernel has such hooks. */
+    /** Returns false if the kernel does not support TCX. */
     private boolean attachTcx(int link, int where, int program) {
         Path file = files.resolve(link + (where == TCX_INGRESS ? "-from-pod" : "-to-pod"));
         if (pins.replaceProgram(file, program)) {
@@ -122,7 +122,7 @@ final class Hooks {
         }
     }
 
-    /** What an earlier version put there; there may be nothing. */
+    /** Removes the qdisc that an earlier version may have left. */
     private void removeClsact(int link) {
         try (Arena arena = Arena.ofConfined()) {
             Libbpf.call(destroyHook, Libbpf.struct(arena, HOOK_BYTES, link, INGRESS | EGRESS));

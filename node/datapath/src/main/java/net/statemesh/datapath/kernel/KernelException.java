@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.datapath.kernel;
 
-/** The kernel, or the library in front of it, did not do what it was asked for. */
+/** A failure of the kernel or of libbpf. */
 public final class KernelException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One map of the programs, and what is in it. Used by one thread at a time. */
+/** An eBPF map with a cache of its entries. The class is not thread-safe. */
 final class KernelMap {
     private final String name;
     private final int descriptor;
@@ -39,7 +39,7 @@ final class KernelMap {
         this.present = read();
     }
 
-    /** Brings in what is missing or different; what is there beyond it stays. */
+    /** Writes missing or changed entries and keeps all others. */
     void put(Map<ByteBuffer, ByteBuffer> wanted) {
         wanted.forEach((key, value) -> {
             if (!value.equals(present.get(key))) {
@@ -49,7 +49,7 @@ final class KernelMap {
         });
     }
 
-    /** Without remembering it, for what the programs change. */
+    /** Bypasses the cache, for entries that the programs modify. */
     void write(ByteBuffer key, ByteBuffer value) {
         try (Arena arena = Arena.ofConfined()) {
             int code = Libbpf.call(update, descriptor, bytes(arena, key), bytes(arena, value), 0L);
@@ -60,7 +60,7 @@ final class KernelMap {
         }
     }
 
-    /** What is there now. */
+    /** Reads an entry from the kernel. */
     Optional<ByteBuffer> find(ByteBuffer key) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment value = arena.allocate(valueBytes, Long.BYTES);
@@ -70,12 +70,12 @@ final class KernelMap {
         }
     }
 
-    /** What was put there from here, or was found there at the start. */
+    /** Returns the cache: the entries found at startup or put since. */
     Map<ByteBuffer, ByteBuffer> present() {
         return present;
     }
 
-    /** Takes out what is not wanted; says whether there was anything. */
+    /** Removes all other entries and returns whether there were any. */
     boolean keepOnly(Map<ByteBuffer, ByteBuffer> wanted) {
         int before = present.size();
         for (ByteBuffer key : List.copyOf(present.keySet())) {
@@ -91,7 +91,7 @@ final class KernelMap {
         present.remove(key);
     }
 
-    /** What the programs have written since this was asked last. */
+    /** Reads and removes all entries. */
     Map<ByteBuffer, ByteBuffer> take() {
         Map<ByteBuffer, ByteBuffer> found = read();
         found.keySet().forEach(this::remove);
@@ -104,7 +104,7 @@ final class KernelMap {
         }
     }
 
-    /** Everything, as it is now. */
+    /** Reads all entries from the kernel. */
     Map<ByteBuffer, ByteBuffer> read() {
         Map<ByteBuffer, ByteBuffer> found = new HashMap<>();
         try (Arena arena = Arena.ofConfined()) {

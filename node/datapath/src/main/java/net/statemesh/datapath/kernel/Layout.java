@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import net.statemesh.machine.Ipv4Range;
 
-/** Bytes as the programs read them. */
+/** Encodes map keys and values. */
 final class Layout {
     private Layout() {}
 
-    /** To be filled in the machine's own order. */
+    /** Allocates a buffer in native byte order. */
     static ByteBuffer struct(int bytes) {
         return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
     }
@@ -22,17 +22,17 @@ final class Layout {
         return network(Ipv4Range.of(address).first());
     }
 
-    /** As it crosses the wire. */
+    /** Encodes an address in network byte order. */
     static ByteBuffer network(int address) {
         return ByteBuffer.allocate(4).putInt(address).flip();
     }
 
-    /** First address and mask. */
+    /** Encodes the first address and the mask. */
     static ByteBuffer range(Ipv4Range range) {
         return ByteBuffer.allocate(8).putInt(range.first()).putInt(range.mask()).flip();
     }
 
-    /** As it crosses the wire. */
+    /** Encodes a port in network byte order. */
     static ByteBuffer port(int port) {
         return ByteBuffer.allocate(2).putShort((short) port).flip();
     }

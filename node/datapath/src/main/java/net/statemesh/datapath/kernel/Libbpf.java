@@ -15,8 +15,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The functions of libbpf that are used here; iproute2 brings the library to every Debian and Ubuntu. */
-@SuppressWarnings("restricted") // that is what the room is for
+/** Bindings to libbpf, which Debian and Ubuntu install with iproute2. */
+@SuppressWarnings("restricted") // native calls are this module's purpose
 final class Libbpf {
     private static final List<String> NAMES = List.of("libbpf.so.1", "libbpf.so.0");
 
@@ -36,28 +36,27 @@ final class Libbpf {
                 .orElseThrow(() -> new KernelException("libbpf is missing; install the package libbpf1 or libbpf0"));
     }
 
-    /** Nothing but codes from now on. */
-    void bePlain() {
+    /** Turns off libbpf's logging. */
+    void disableLogging() {
         pointerOrNull(function("libbpf_set_print", ADDRESS, ADDRESS), MemorySegment.NULL);
     }
 
-    MethodHandle function(String name, MemoryLayout answer, MemoryLayout... arguments) {
-        return linker.downcallHandle(library.findOrThrow(name), FunctionDescriptor.of(answer, arguments));
+    MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
+        return linker.downcallHandle(library.findOrThrow(name), FunctionDescriptor.of(result, arguments));
     }
 
-    /** A function that answers a negative number when it fails. */
+    /** Binds a function that returns a negative number on failure. */
     MethodHandle code(String name, MemoryLayout... arguments) {
         return function(name, JAVA_INT, arguments);
     }
 
-    /** One of the C library. */
+    /** Binds a libc function. */
     static MethodHandle ofSystem(String name, MemoryLayout... arguments) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_INT, arguments));
     }
 
-    /** Calls it; gives what it answered. */
     static int call(MethodHandle function, Object... arguments) {
         try {
             return (int) function.invokeWithArguments(arguments);
@@ -68,7 +67,7 @@ final class Libbpf {
 
     static MemorySegment pointer(MethodHandle function, String what, Object... arguments) {
         MemorySegment found = pointerOrNull(function, arguments);
-        // versions before 1.0 answer with a small negative number
+        // Versions before 1.0 return errors as small negative pointers.
         if (found.address() == 0 || (found.address() > -4096 && found.address() < 0)) {
             throw new KernelException(what + " failed");
         }
@@ -83,7 +82,7 @@ final class Libbpf {
         }
     }
 
-    /** Memory with these values one after the other, as C lays them out. */
+    /** Allocates a libbpf options struct: its size, followed by the values without padding. */
     static MemorySegment struct(Arena arena, long sizeBytes, Object... values) {
         MemorySegment struct = arena.allocate(sizeBytes, Long.BYTES);
         struct.set(JAVA_LONG, 0, sizeBytes);

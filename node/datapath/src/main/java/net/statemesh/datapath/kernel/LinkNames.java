@@ -10,7 +10,9 @@ import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 
-/** Numbers of links. Java does not see links without an address, and /sys may show those of another network namespace. */
+/**
+ * Looks up interface indexes. Java omits interfaces without an address, and /sys may show another network namespace.
+ */
 @SuppressWarnings("restricted")
 public final class LinkNames {
     private static final MethodHandle INDEX = Linker.nativeLinker()
@@ -20,7 +22,7 @@ public final class LinkNames {
 
     private LinkNames() {}
 
-    /** Number of a link in the network namespace of this process; empty when there is none of that name. */
+    /** Returns the index of an interface in this process's network namespace, if it exists. */
     public static OptionalInt index(String name) {
         try (Arena arena = Arena.ofConfined()) {
             int index = Libbpf.call(INDEX, arena.allocateFrom(name));

@@ -12,14 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Programs and maps of one object file among the resources, in the kernel. */
+/** An eBPF object file from the class path, loaded into the kernel. */
 final class LoadedObject {
     private static final int OPTIONS_BYTES = 32;
 
     private final Libbpf libbpf;
     private final MemorySegment object;
 
-    /** @param pins where the maps are that the file wants kept */
+    /** Loads the object, with its pinned maps under {@code pins}. */
     LoadedObject(Libbpf libbpf, String resource, Path pins) {
         this.libbpf = libbpf;
         MethodHandle open = libbpf.function("bpf_object__open_file", ADDRESS, ADDRESS, ADDRESS);
@@ -46,7 +46,7 @@ final class LoadedObject {
         }
     }
 
-    /** Its descriptor. */
+    /** Returns a program's file descriptor. */
     int program(String name) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment program = Libbpf.pointer(

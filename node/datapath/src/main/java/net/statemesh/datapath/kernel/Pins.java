@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
-/** Objects of the kernel that outlive this process as files of a BPF file system. */
+/** Pins eBPF objects in a BPF file system, so that they outlive this process. */
 final class Pins {
     private final MethodHandle open;
     private final MethodHandle pin;
@@ -23,7 +23,7 @@ final class Pins {
         close = Libbpf.ofSystem("close", JAVA_INT);
     }
 
-    /** A descriptor; negative where there is no such file. */
+    /** Returns a file descriptor, or a negative number if the pin cannot be opened. */
     int open(Path file) {
         try (Arena arena = Arena.ofConfined()) {
             return Libbpf.call(open, arena.allocateFrom(file.toString()));
@@ -39,7 +39,7 @@ final class Pins {
         }
     }
 
-    /** Lets a file hold a new hook, in the place of its descriptor. */
+    /** Pins a BPF link and closes its descriptor. */
     void keep(int hook, Path file) {
         try {
             pin(hook, file);
@@ -48,7 +48,7 @@ final class Pins {
         }
     }
 
-    /** Gives the hook of a file another program, between two packets; says whether there was one that took it. */
+    /** Atomically replaces the program of a pinned BPF link. Returns whether that succeeded. */
     boolean replaceProgram(Path hook, int program) {
         int known = open(hook);
         if (known < 0) {

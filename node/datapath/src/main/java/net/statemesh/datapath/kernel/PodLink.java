@@ -2,12 +2,12 @@
 package net.statemesh.datapath.kernel;
 
 /**
- * A pod as the node's network sees it.
+ * A pod's veth pair.
  *
- * @param index of the node's end of its link
- * @param address IPv4 of the pod
- * @param mac of the pod's end, {@code 0a:58:0a:40:01:02}
- * @param isHeld whether the link holds back what the pod receives, so that everything has to pass there
+ * @param index the interface index of the node's end
+ * @param address the pod's IPv4 address
+ * @param mac the MAC address of the pod's end, such as {@code 0a:58:0a:40:01:02}
+ * @param isHeld whether the veth limits ingress bandwidth, so that no packet may bypass it
  */
 public record PodLink(int index, String address, String mac, boolean isHeld) {
     public PodLink(int index, String address, String mac) {

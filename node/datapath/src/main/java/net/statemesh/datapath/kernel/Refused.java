@@ -29,7 +29,7 @@ public record Refused(int link, String remote, int port, int protocol, boolean i
         this(link, remote, port, protocol, isOutgoing, Cause.POLICY, packets);
     }
 
-    /** Whether the pod may reach that port, but not as often. */
+    /** Returns whether a rate limit caused the drop. */
     public boolean isTooMuch() {
         return cause == Cause.DNS_RATE || cause == Cause.CONNECTION_RATE;
     }

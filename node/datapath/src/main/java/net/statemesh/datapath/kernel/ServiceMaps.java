@@ -11,13 +11,12 @@ import net.statemesh.datapath.policy.ContentId;
 import net.statemesh.datapath.service.ServicePort;
 import net.statemesh.datapath.service.Target;
 
-/** Which replicas stand behind which Service. */
+/** Maintains the maps from Service ports to their replicas. */
 final class ServiceMaps {
     private final SyncedMap services;
     private final SyncedMap targets;
     private final SyncedMap serving;
 
-    /** Gives a map of the programs by its name, and the bytes of its keys and values. */
     interface Maps {
         KernelMap named(String name, int keyBytes, int valueBytes);
     }
@@ -28,14 +27,14 @@ final class ServiceMaps {
         serving = new SyncedMap(maps.named("serving", 16, 1));
     }
 
-    /** One port as the programs read it. */
+    /** The map entries of one Service port. */
     private record Written(
             ByteBuffer service,
             ByteBuffer leadsTo,
             Map<ByteBuffer, ByteBuffer> targets,
             Map<ByteBuffer, ByteBuffer> serving) {}
 
-    /** Replicas are there before a Service leads to them, and go after it. */
+    /** Adds replicas before a Service refers to them, and removes them afterwards. */
     void apply(Delta<ServicePort> ports) {
         Delta<Written> update = ports.flatMap(port -> Stream.of(write(port)));
         targets.record(update, Written::targets);

@@ -21,15 +21,18 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** The filter at one outer interface. It stays until it is taken away or the machine stops. Layouts as in {@code shield.bpf.c}. */
+/**
+ * The XDP filter on one external interface. It stays until it is removed or the machine stops. The layouts must match
+ * {@code shield.bpf.c}.
+ */
 public final class Shield {
     public static final int MAX_PORTS = 2048;
     public static final int MAX_BLOCKED = 65_536;
 
     private static final String OBJECT = "/shield.bpf.o";
     private static final int XDP = 37;
-    private static final int IN_THE_DRIVER = 4;
-    private static final int BEHIND_THE_DRIVER = 2;
+    private static final int NATIVE_MODE = 4;
+    private static final int GENERIC_MODE = 2;
     private static final int LINK_OPTIONS_BYTES = 16;
     private static final int SOURCE_BYTES = 20;
     private static final int IPV6_BITS = 128;
@@ -39,7 +42,7 @@ public final class Shield {
     private final Path folder;
     private final int link;
 
-    /** What became of a packet for one of the ports. */
+    /** The result for a packet to a protected port. */
     public enum Outcome {
         PASSED,
         MALFORMED,
@@ -49,34 +52,31 @@ public final class Shield {
         COOKIE
     }
 
-    /** Addresses that begin with the same {@code bits}. */
+    /** A CIDR block. */
     public record Prefix(InetAddress first, int bits) {}
 
     /**
-     * What it guards, and against whom.
+     * The filter's configuration.
      *
-     * @param ports of TCP and UDP
-     * @param packetsPerSecond of one client, an IPv4 address or an IPv6 /64; 0: no limit
+     * @param ports the protected TCP and UDP ports
+     * @param packetsPerSecond the limit per IPv4 address or IPv6 /64, or 0 for none
      */
     public record Settings(Set<Integer> ports, List<Prefix> blocked, int packetsPerSecond) {}
 
-    /**
-     * @param pins folder on a BPF file system
-     * @param link number of the interface
-     */
+    /** Refers to the filter on interface index {@code link}, with {@code pins} on a BPF file system. */
     public Shield(Path pins, int link) {
         folder = pins.resolve(Integer.toString(link));
         this.link = link;
     }
 
     /**
-     * Takes the place of the one that is there, between two packets; the counts begin anew.
+     * Installs or atomically replaces the filter, and resets the counts.
      *
-     * @param hasDevice whether hardware is behind the interface. A veth takes the program too, but then loses what it sends back
+     * @param hasDevice whether the interface is physical. A veth accepts native XDP too, but loses the replies.
      */
     public void raise(Settings settings, boolean hasDevice) {
         LoadedObject object = new LoadedObject(libbpf, OBJECT, folder);
-        libbpf.bePlain();
+        libbpf.disableLogging();
         fill(object, settings);
         try {
             Files.createDirectories(folder);
@@ -113,8 +113,8 @@ public final class Shield {
     }
 
     private void attach(int program, boolean hasDevice) {
-        int made = hasDevice ? create(program, IN_THE_DRIVER) : -1;
-        made = made < 0 ? create(program, BEHIND_THE_DRIVER) : made;
+        int made = hasDevice ? create(program, NATIVE_MODE) : -1;
+        made = made < 0 ? create(program, GENERIC_MODE) : made;
         if (made < 0) {
             throw new KernelException("the XDP program cannot be attached (error " + -made
                     + "); an interface can have only one XDP program");
@@ -133,7 +133,7 @@ public final class Shield {
         }
     }
 
-    /** Packets since it was raised; empty where it is not. */
+    /** Returns the packet counts, or empty if no filter is installed. */
     public Optional<Map<Outcome, Long>> counts() {
         int descriptor = kept.open(outcomes());
         if (descriptor < 0) {
@@ -155,11 +155,11 @@ public final class Shield {
         return Optional.of(counts);
     }
 
-    /** Says whether there was one. */
+    /** Removes the filter and returns whether there was one. */
     public boolean lower() {
         int known = kept.open(hook());
         if (known >= 0) {
-            // without its file it would go too, but some time later
+            // Unpinning alone would detach it only after a delay.
             Libbpf.call(libbpf.code("bpf_link_detach", JAVA_INT), known);
             kept.close(known);
         }

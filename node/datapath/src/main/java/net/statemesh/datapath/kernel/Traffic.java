@@ -2,7 +2,7 @@
 package net.statemesh.datapath.kernel;
 
 /**
- * Bytes that a pod has sent or received since it has its link, as they crossed the wire.
+ * The bytes on the wire that a pod has sent and received since its veth was created.
  *
  * @param project to or from pods of its own project
  * @param zone to or from the rest of the zone
@@ -17,7 +17,6 @@ public record Traffic(Bytes project, Bytes zone, Bytes internet, Bytes region) {
 
     public record Bytes(long sent, long received) {}
 
-    /** All kinds together. */
     public Bytes total() {
         return new Bytes(
                 project.sent + zone.sent + internet.sent + region.sent,

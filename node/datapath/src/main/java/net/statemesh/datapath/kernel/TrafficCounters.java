@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Where the programs count the bytes of which pod. Each pod has a counter of its own, which another one gets when it is gone. */
+/** Assigns each pod a slot in the per-CPU counter maps. A removed pod's slot is reused. */
 final class TrafficCounters {
     static final int BYTES = 48;
     private static final int COUNTERS = 1024;
-    /** In what is known of a pod. */
+    /** The offset of the slot number in {@code struct pod}. */
     private static final int COUNTER_AT = 12;
 
     private final KernelMap counters;
@@ -22,10 +22,10 @@ final class TrafficCounters {
     private final Map<ByteBuffer, Integer> taken = new HashMap<>();
 
     /**
-     * Goes on with those that pods have.
+     * Adopts the slots of existing pods.
      *
-     * @param earlier where versions without them counted, by link
-     * @param pods as the programs know them, by link
+     * @param earlier the counters of earlier versions, by interface
+     * @param pods the entries of the map {@code pods}
      */
     TrafficCounters(
             KernelMap counters,
@@ -46,7 +46,7 @@ final class TrafficCounters {
         });
     }
 
-    /** The counter of a pod; a new one begins with what an earlier version has counted. */
+    /** Returns a pod's slot. A new one starts from an earlier version's count, if any. */
     int of(ByteBuffer link) {
         return taken.computeIfAbsent(link, added -> {
             int free = 1;
@@ -66,7 +66,6 @@ final class TrafficCounters {
         taken.keySet().retainAll(links);
     }
 
-    /** By the index of the pod's link. */
     Map<Integer, Traffic> read() {
         Map<Integer, Traffic> found = new HashMap<>();
         taken.forEach((link, counter) -> found.put(
@@ -80,7 +79,7 @@ final class TrafficCounters {
         return found;
     }
 
-    /** Each processor has counted for itself. */
+    /** Sums the per-CPU values. */
     private static Traffic sum(ByteBuffer counted, Traffic.Bytes region) {
         long[] sums = new long[BYTES / Long.BYTES];
         for (int i = 0; counted.hasRemaining(); i++) {

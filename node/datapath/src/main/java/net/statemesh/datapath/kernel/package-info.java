@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The programs in src/main/bpf, their maps, and the links they sit on. */
+/** Loads and attaches the eBPF programs in src/main/bpf, and maintains their maps. */
 @NullMarked
 package net.statemesh.datapath.kernel;
 

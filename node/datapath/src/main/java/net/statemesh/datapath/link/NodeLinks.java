@@ -11,25 +11,25 @@ import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.SystemProgram;
 
 /**
- * The links between a node and its pods, in the network namespace of this process. A pod has a link of its own, knows nobody but the node
- * behind it, and the node knows the way to each: there is no wire that pods share.
+ * Manages the veth pairs between a node and its pods, in this process's network namespace. Each pod has its own pair
+ * with the node as its only neighbour, so pods share no layer 2 segment.
  */
 public final class NodeLinks {
     private static final Path NETWORK = Path.of("/proc/sys/net/ipv4");
-    /** Earlier versions had all pods of a node on this bridge; those that still run stay there. */
+    /** Earlier versions put pods on this bridge, and those that still run stay there. */
     private static final Path EARLIER_BRIDGE = NETWORK.resolve("conf/cni0/proxy_arp");
-    /** After every other route: an address that no pod has is refused at once instead of being asked for elsewhere. */
-    private static final int LAST = 4096;
+    /** The metric of the fallback route, which rejects unassigned pod addresses instead of forwarding them. */
+    private static final int FALLBACK_METRIC = 4096;
 
     private final Ipv4Range gateway;
     private final Ipv4Range pods;
     private final int mtuBytes;
 
     /**
-     * Links of one node.
+     * Manages one node's interfaces.
      *
-     * @param pods addresses of its pods; the first one after the range's own is the node's
-     * @param mtuBytes of the network between the nodes
+     * @param pods the pod range, whose second address is the gateway
+     * @param mtuBytes the MTU between nodes
      */
     public NodeLinks(Ipv4Range pods, int mtuBytes) {
         this.pods = pods;
@@ -37,27 +37,26 @@ public final class NodeLinks {
         this.mtuBytes = mtuBytes;
     }
 
-    /** Where pods send everything. */
     public Ipv4Range gateway() {
         return gateway;
     }
 
-    /** Card of the node's end of each link. */
+    /** Returns the MAC address of the node's end of every pair. */
     public String mac() {
         return mac(gateway);
     }
 
-    /** Brings up the link by which a pod talks to itself. */
+    /** Brings up a pod's loopback interface. */
     public static void raiseLoopback(String namespace) {
         run(List.of("nsenter", "--net=" + namespace, "ip", "link", "set", "lo", "up"), "");
     }
 
-    /** Makes this machine the node that its pods send to; does nothing where it is. */
+    /** Adds the gateway address and enables forwarding. It is idempotent. */
     public void prepare() {
         run(List.of("ip", "-batch", "-"), """
                 address replace %s/32 dev lo
                 route replace unreachable %s metric %d
-                """.formatted(gateway, pods, LAST));
+                """.formatted(gateway, pods, FALLBACK_METRIC));
         set(NETWORK.resolve("ip_forward"));
         if (Files.exists(EARLIER_BRIDGE)) {
             set(EARLIER_BRIDGE);
@@ -70,16 +69,16 @@ public final class NodeLinks {
                 address flush dev lo to %s/32
                 route replace unreachable %2$s metric %3$d
                 route delete unreachable %2$s metric %3$d
-                """.formatted(gateway, pods, LAST));
+                """.formatted(gateway, pods, FALLBACK_METRIC));
     }
 
     /**
-     * Gives a pod its link.
+     * Creates a pod's veth pair.
      *
-     * @param outer name of the node's end
-     * @param inner name of the pod's end, as a rule {@code eth0}
-     * @param namespace file of the pod's network namespace
-     * @return card of the pod's end
+     * @param outer the name of the node's end
+     * @param inner the name of the pod's end, usually {@code eth0}
+     * @param namespace the path of the pod's network namespace
+     * @return the MAC address of the pod's end
      */
     public String connect(String outer, String inner, String namespace, Ipv4Range address) {
         remove(outer);
@@ -88,21 +87,20 @@ public final class NodeLinks {
         return mac(address);
     }
 
-    /** Takes a link away with both its ends; one that is not there is fine. */
+    /** Deletes a veth pair if it exists. */
     public void remove(String outer) {
         try {
             if (exists(outer)) {
                 run(List.of("ip", "link", "delete", outer), "");
             }
         } catch (KernelException e) {
-            // it may have gone meanwhile: with the pod's namespace, or by a second request
+            // It may have been deleted concurrently, with the namespace or by another request.
             if (exists(outer)) {
                 throw e;
             }
         }
     }
 
-    /** Whether the node has an end of that name. */
     public boolean exists(String outer) {
         return LinkNames.index(outer).isPresent();
     }
@@ -116,7 +114,7 @@ public final class NodeLinks {
                 "route replace %s/32 dev %s src %s".formatted(address, outer, gateway));
     }
 
-    /** Only IPv4 passes the walls, so the pod does not wait for answers to what it would ask by IPv6. */
+    /** The datapath drops IPv6, so the pod gets no IPv6 address that would cause timeouts. */
     private List<String> inside(String inner, Ipv4Range address) {
         return List.of(
                 "link set %s addrgenmode none".formatted(inner),
@@ -127,7 +125,7 @@ public final class NodeLinks {
                 "route replace default via %s dev %s".formatted(gateway, inner));
     }
 
-    /** A card's address that follows from the IPv4 one, marked as made up here. */
+    /** Derives a locally administered MAC address from an IPv4 address. */
     private static String mac(Ipv4Range address) {
         int bits = address.first();
         return "0a:58:%02x:%02x:%02x:%02x".formatted(bits >>> 24, bits >>> 16 & 0xff, bits >>> 8 & 0xff, bits & 0xff);

@@ -16,8 +16,8 @@ import net.statemesh.datapath.kernel.KernelException;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * Which pod has which address, one file for each. An address that has become free is the last to be given out again: somebody may still be
- * sending to the pod that had it. Files as the standard plugin {@code host-local} writes them, which earlier versions used.
+ * Allocates pod addresses, with one file per address. Allocation is round-robin, because peers may still send to a
+ * freed address. The files are compatible with the CNI plugin {@code host-local}, which earlier versions used.
  */
 public final class PodAddresses {
     private static final String NEWEST = "last_reserved_ip.0";
@@ -25,13 +25,13 @@ public final class PodAddresses {
     private final Path folder;
     private final Ipv4Range pods;
 
-    /** @param pods the range; its first address is its name, the second one the node's, the last one reaches all */
+    /** Allocates from {@code pods}, except its network, gateway and broadcast addresses. */
     public PodAddresses(Path folder, Ipv4Range pods) {
         this.folder = folder;
         this.pods = pods;
     }
 
-    /** The address of a sandbox; the same one when it is asked for again. */
+    /** Returns the sandbox's address, allocating one if necessary. */
     public synchronized Ipv4Range take(String sandboxId) {
         try {
             Files.createDirectories(folder);
@@ -52,12 +52,12 @@ public final class PodAddresses {
         }
     }
 
-    /** What was taken for a sandbox is free again; nothing taken is fine. */
+    /** Frees the sandbox's address, if it has one. */
     public synchronized void free(String sandboxId) {
         freeUnless(owner -> !owner.equals(sandboxId));
     }
 
-    /** Frees what belongs to sandboxes that are not there any more, after a node has lost its power for example. */
+    /** Frees the addresses of all other sandboxes, for example after a power loss. */
     public synchronized void keepOnly(Set<String> sandboxIds) {
         freeUnless(sandboxIds::contains);
     }

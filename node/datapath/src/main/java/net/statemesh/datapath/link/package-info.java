@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How pods hang on their node: a link each, and an address of the node's range. */
+/** Gives each pod a veth pair and an address from the node's range. */
 @NullMarked
 package net.statemesh.datapath.link;
 

@@ -7,13 +7,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Numbers things by what they are. So an agent that starts finds the numbers of the one before it in the kernel's maps, and nothing means
- * something else for a moment.
+ * Derives IDs by hashing content. A restarted agent therefore computes the IDs that are already in the kernel's maps,
+ * and no ID changes its meaning.
  */
 public final class ContentId {
     private ContentId() {}
 
-    /** Never 0. */
+    /** Hashes {@code content.toString()}. The result is never 0. */
     public static long of(Object content) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Pods of a namespace that no policy can tell apart.
+ * Pods of one namespace that no policy can distinguish.
  *
- * @param ports numbers of named ports, by protocol and name: {@code TCP/web}
- * @param addresses IPv4
+ * @param ports named ports, with keys such as {@code TCP/web}
+ * @param addresses their IPv4 addresses
  */
 public record PodGroup(
         String namespace, SortedMap<String, String> labels, SortedMap<String, Integer> ports, Set<String> addresses) {
@@ -19,12 +19,11 @@ public record PodGroup(
         addresses = Set.copyOf(addresses);
     }
 
-    /** The same for all pods of a namespace. */
     public long project() {
         return ContentId.of(namespace);
     }
 
-    /** The same for all pods of the group, whichever are there. */
+    /** Returns an ID that does not depend on the addresses. */
     public long id() {
         return ContentId.of(namespace + labels + ports);
     }

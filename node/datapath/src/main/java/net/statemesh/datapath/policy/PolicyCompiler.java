@@ -24,8 +24,17 @@ import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From the NetworkPolicies of a zone to rules for single pods. Beside what the API says: a block of addresses never means a pod, so that
- * {@code 0.0.0.0/0} opens a project to the world and not to its neighbours.
+ * Compiles a zone's NetworkPolicies into an ingress and an egress {@link Ruleset} for each pod.
+ *
+ * <p>A direction is open until a policy selects the pod for it. It then allows the union of those policies' rules, with
+ * one {@link Rule} per peer and port range. A selector becomes a set of {@link PodGroup} IDs in {@link #sets()}. The
+ * set's ID hashes the selector, so a change of its members does not change the rule. Named ports resolve against the
+ * pod itself for ingress, and against each peer group for egress.
+ *
+ * <p>An {@code ipBlock} never matches a pod, so {@code 0.0.0.0/0} opens a project to the internet but not to other
+ * projects.
+ *
+ * <p>An instance caches the sets for one state of the zone and is not thread-safe.
  */
 public final class PolicyCompiler {
     private static final String INGRESS = "Ingress";
@@ -39,9 +48,9 @@ public final class PolicyCompiler {
     private final Map<Long, Set<Long>> sets = new HashMap<>();
 
     /**
-     * A zone at one moment.
+     * Compiles against a snapshot of the zone.
      *
-     * @param namespaces labels by name
+     * @param namespaces the labels of each namespace
      */
     public PolicyCompiler(
             Map<String, Map<String, String>> namespaces,
@@ -64,36 +73,36 @@ public final class PolicyCompiler {
         this(PolicyIndex.of(namespaces, policies, groups), unprotected);
     }
 
-    /** The same over an index. {@link #sets()} is valid only until the index changes. */
+    /** Compiles against an index. {@link #sets()} is valid only until the index changes. */
     public PolicyCompiler(PolicyIndex zone, Set<String> unprotected) {
         this.zone = zone;
         this.unprotected = Set.copyOf(unprotected);
     }
 
-    /** What a pod may receive, and what it may send. */
+    /** A pod's compiled policies. */
     public record Walls(Ruleset ingress, Ruleset egress) {}
 
-    /** The groups of each set that rules compiled so far speak of. */
+    /** Returns the group IDs of each set that the rules compiled so far reference. */
     public Map<Long, Set<Long>> sets() {
         return sets;
     }
 
     /**
-     * The walls of one pod.
+     * Compiles the policies of one pod.
      *
      * @param ports as in {@link PodGroup}
      */
     public Walls of(String namespace, Map<String, String> labels, SortedMap<String, Integer> ports) {
-        List<NetworkPolicySpec> about =
-                about(namespace, labels).map(NetworkPolicy::getSpec).toList();
+        List<NetworkPolicySpec> selecting =
+                selecting(namespace, labels).map(NetworkPolicy::getSpec).toList();
         Direction in = new Direction(namespace, ports);
         Direction out = new Direction(namespace, null);
-        for (NetworkPolicySpec spec : about) {
-            if (isAbout(spec, INGRESS)) {
+        for (NetworkPolicySpec spec : selecting) {
+            if (covers(spec, INGRESS)) {
                 in.isOpen = false;
                 spec.getIngress().forEach(rule -> in.add(rule.getFrom(), rule.getPorts()));
             }
-            if (isAbout(spec, EGRESS)) {
+            if (covers(spec, EGRESS)) {
                 out.isOpen = false;
                 spec.getEgress().forEach(rule -> out.add(rule.getTo(), rule.getPorts()));
             }
@@ -136,36 +145,32 @@ public final class PolicyCompiler {
         return new Peers.Pods(set);
     }
 
-    /**
-     * Names of the policies without which a pod's wall would let everything through in one direction.
-     *
-     * @param isOutgoing what the pod sends
-     */
+    /** Returns the names of the policies that isolate a pod in one direction. */
     public List<String> names(String namespace, Map<String, String> labels, boolean isOutgoing) {
-        return about(namespace, labels)
-                .filter(policy -> isAbout(policy.getSpec(), isOutgoing ? EGRESS : INGRESS))
+        return selecting(namespace, labels)
+                .filter(policy -> covers(policy.getSpec(), isOutgoing ? EGRESS : INGRESS))
                 .map(policy -> policy.getMetadata().getName())
                 .sorted()
                 .toList();
     }
 
-    private Stream<NetworkPolicy> about(String namespace, Map<String, String> labels) {
+    private Stream<NetworkPolicy> selecting(String namespace, Map<String, String> labels) {
         return zone.policiesIn(namespace).stream()
                 .filter(policy -> policy.getSpec() != null
                         && Selectors.matches(policy.getSpec().getPodSelector(), labels));
     }
 
-    /** Without types, a policy is about what comes in, and about what goes out only where it has rules for that. */
-    private static boolean isAbout(NetworkPolicySpec spec, String type) {
+    /** Without policyTypes, a policy covers ingress, and covers egress only if it has egress rules. */
+    private static boolean covers(NetworkPolicySpec spec, String type) {
         return spec.getPolicyTypes().isEmpty()
                 ? type.equals(INGRESS) || !spec.getEgress().isEmpty()
                 : spec.getPolicyTypes().contains(type);
     }
 
-    /** The rules of one direction, from all policies. */
+    /** Collects the rules of one direction from all policies. */
     private final class Direction {
         private final String namespace;
-        /** Named ports of the one pod that is reached; null where each peer has its own. */
+        /** The pod's named ports for ingress. It is null for egress, where each peer has its own. */
         private final @Nullable SortedMap<String, Integer> ports;
 
         private final Set<Rule> rules = new LinkedHashSet<>();
@@ -199,7 +204,7 @@ public final class PolicyCompiler {
             }
         }
 
-        /** A name means another number in another pod. */
+        /** A port name can have a different number in each pod. */
         private void addNamed(List<NetworkPolicyPeer> peers, String protocol, String name) {
             if (ports != null) {
                 Integer number = ports.get(name);
@@ -224,20 +229,21 @@ public final class PolicyCompiler {
         }
 
         /**
-         * Whom a list means; an empty one means everybody.
+         * Resolves a peer list. An empty list matches every peer.
          *
-         * @param some of the pods only, as {@code which} says
+         * @param groupFilter restricts the pod groups
+         * @param filterKey identifies that filter in set IDs, or is empty for no filter
          */
-        private List<Peers> peers(List<NetworkPolicyPeer> peers, Predicate<PodGroup> some, String which) {
+        private List<Peers> peers(List<NetworkPolicyPeer> peers, Predicate<PodGroup> groupFilter, String filterKey) {
             if (peers.isEmpty()) {
-                return which.isEmpty()
+                return filterKey.isEmpty()
                         ? List.of(new Peers.Everyone())
-                        : List.of(pods(new LabelSelector(), new LabelSelector(), some, which));
+                        : List.of(pods(new LabelSelector(), new LabelSelector(), groupFilter, filterKey));
             }
             List<Peers> found = new ArrayList<>();
             for (NetworkPolicyPeer peer : peers) {
                 if (peer.getIpBlock() == null) {
-                    found.add(pods(peer.getNamespaceSelector(), peer.getPodSelector(), some, which));
+                    found.add(pods(peer.getNamespaceSelector(), peer.getPodSelector(), groupFilter, filterKey));
                 } else {
                     outside(peer.getIpBlock()).forEach(block -> found.add(new Peers.Outside(block)));
                 }
@@ -248,14 +254,14 @@ public final class PolicyCompiler {
         private Peers pods(
                 @Nullable LabelSelector inNamespaces,
                 @Nullable LabelSelector pods,
-                Predicate<PodGroup> some,
-                String which) {
-            long set = ContentId.of((inNamespaces == null ? namespace : inNamespaces) + "|" + pods + "|" + which);
+                Predicate<PodGroup> groupFilter,
+                String filterKey) {
+            long set = ContentId.of((inNamespaces == null ? namespace : inNamespaces) + "|" + pods + "|" + filterKey);
             sets.computeIfAbsent(
                     set,
                     unknown -> selected(inNamespaces)
                             .flatMap(zone::groupsIn)
-                            .filter(some)
+                            .filter(groupFilter)
                             .filter(group -> Selectors.matches(pods, group.labels()))
                             .map(PodGroup::id)
                             .collect(Collectors.toUnmodifiableSet()));
@@ -267,7 +273,7 @@ public final class PolicyCompiler {
         }
     }
 
-    /** Nothing for blocks of IPv6: pods have no such addresses. */
+    /** Expands an ipBlock without its exceptions. IPv6 blocks yield nothing, because pods use only IPv4. */
     private static List<Ipv4Range> outside(IPBlock block) {
         List<Ipv4Range> except = block.getExcept().stream()
                 .flatMap(each -> Ipv4Range.around(each).stream())

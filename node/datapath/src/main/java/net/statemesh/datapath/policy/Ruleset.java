@@ -4,12 +4,12 @@ package net.statemesh.datapath.policy;
 import java.util.List;
 
 /**
- * Everything that one direction of a pod lets through.
+ * The rules for one direction of a pod's traffic.
  *
- * @param isOpen no policy is about it: everything passes
+ * @param isOpen whether everything passes, because no policy applies
  */
 public record Ruleset(boolean isOpen, List<Rule> rules) {
-    /** The kernel looks at no more; what more there are let nothing through. */
+    /** The kernel evaluates only this many rules. Further rules allow nothing. */
     public static final int MAX_RULES = 256;
 
     static final Ruleset OPEN = new Ruleset(true, List.of());
@@ -18,7 +18,7 @@ public record Ruleset(boolean isOpen, List<Rule> rules) {
         rules = List.copyOf(rules);
     }
 
-    /** 0 for an open one. */
+    /** Returns the content ID, or 0 if the ruleset is open. */
     public long id() {
         return isOpen ? 0 : ContentId.of(rules);
     }

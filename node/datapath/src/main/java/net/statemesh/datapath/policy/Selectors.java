@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Which labels a selector means. */
+/** Evaluates Kubernetes label selectors. */
 final class Selectors {
     private Selectors() {}
 
-    /** An empty selector means all, one that is not there as well. */
+    /** A null or empty selector matches everything. */
     static boolean matches(@Nullable LabelSelector selector, Map<String, String> labels) {
         return selector == null
                 || (Objects.requireNonNullElse(selector.getMatchLabels(), Map.<String, String>of()).entrySet().stream()
@@ -23,7 +23,7 @@ final class Selectors {
         String value = labels.get(wanted.getKey());
         return switch (wanted.getOperator()) {
             case "In" -> value != null && wanted.getValues().contains(value);
-            // also where the label is missing
+            // NotIn also matches a missing label.
             case "NotIn" -> value == null || !wanted.getValues().contains(value);
             case "Exists" -> value != null;
             case "DoesNotExist" -> value == null;

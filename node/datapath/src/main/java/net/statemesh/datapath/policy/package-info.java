@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: from network policies to rules that a kernel can follow. */
+/** Compiles NetworkPolicies into rules for the eBPF programs, without I/O. */
 @NullMarked
 package net.statemesh.datapath.policy;
 

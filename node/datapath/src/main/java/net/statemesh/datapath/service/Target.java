@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.datapath.service;
 
-/** A port of a replica; its address is IPv4. */
+/** A replica's IPv4 address and port. */
 public record Target(String address, int port) {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Services as the datapath knows them: ports and the replicas behind them. */
+/** The datapath's model of Services: ports and their replicas. */
 @NullMarked
 package net.statemesh.datapath.service;
 
