@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How names are looked up, resolv.conf(5).
+ * A DNS resolver configuration, as in resolv.conf(5).
  *
- * @param options by name, for example {@code ndots} to {@code ndots:2}
+ * @param options maps a name such as {@code ndots} to the whole option, {@code ndots:2}
  */
 @NullMarked
 public record Resolver(List<String> servers, List<String> searches, Map<String, String> options) {
@@ -21,7 +21,7 @@ public record Resolver(List<String> servers, List<String> searches, Map<String, 
 
     private static final Path OF_NODE = Path.of("/etc/resolv.conf");
 
-    /** What the runtime gives to pods that say nothing about it. */
+    /** Reads the node's configuration, which the runtime gives to pods by default. */
     public static Resolver ofNode() {
         try {
             return parse(Files.readAllLines(OF_NODE));

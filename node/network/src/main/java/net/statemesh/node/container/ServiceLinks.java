@@ -10,11 +10,11 @@ import java.util.Map;
 import net.statemesh.dns.ServiceNames;
 import org.jspecify.annotations.NullMarked;
 
-/** The variables by which a pod finds the API server and the Services of its namespace, as kubelets name them. Pure. */
+/** Builds the environment variables that a kubelet sets for the API server and the Services of a pod's namespace. */
 @NullMarked
 public final class ServiceLinks {
 
-    /** Services that one pod is told of: a program whose environment is too large does not start. */
+    /** Limits the Services per pod, because a process with too large an environment cannot start. */
     static final int MAX_SERVICES = 500;
 
     private static final String API_NAMESPACE = "default";
@@ -22,7 +22,10 @@ public final class ServiceLinks {
 
     private ServiceLinks() {}
 
-    /** The replicas of applications are strangers to the API: they are not told of it, and their walls do not let them there. */
+    /**
+     * Returns whether the pod may use the API server. Application replicas without a token get neither its variables
+     * nor network access to it.
+     */
     public static boolean knowsApi(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels == null
@@ -30,7 +33,7 @@ public final class ServiceLinks {
                 || !Boolean.FALSE.equals(pod.getSpec().getAutomountServiceAccountToken());
     }
 
-    /** By name; {@code all} are the Services of the whole zone. */
+    /** Returns a pod's variables, given all Services of the zone. */
     public static Map<String, String> of(Pod pod, List<ServiceNames> all) {
         Map<String, String> variables = new LinkedHashMap<>();
         if (!Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks())) {
@@ -54,7 +57,7 @@ public final class ServiceLinks {
         return service.namespace().equals(API_NAMESPACE) && service.name().equals(API);
     }
 
-    /** Where the addresses of Services lead nowhere, pods go to the server itself. */
+    /** If the Service has no cluster IP on this node, pods get the API server's own address. */
     private static void linkApi(Map<String, String> variables, ServiceNames api) {
         if (!api.addresses().isEmpty()) {
             link(variables, API, api.addresses().getFirst(), api.ports());

@@ -4,12 +4,12 @@ package net.statemesh.node.cri;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How a sandbox hangs on the node's network.
+ * The veth pair that connects a sandbox to the node.
  *
- * @param name of the node's end of its link
- * @param mac of the pod's end
- * @param address IPv4 of the pod
- * @param namespace file of the pod's network namespace
+ * @param name the name of the node's end
+ * @param mac the MAC address of the pod's end
+ * @param address the pod's IPv4 address
+ * @param namespace the path of the pod's network namespace
  */
 @NullMarked
 public record SandboxLink(String name, String mac, String address, String namespace) {}

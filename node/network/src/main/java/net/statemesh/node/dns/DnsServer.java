@@ -16,18 +16,21 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import net.statemesh.dns.Replies;
 import net.statemesh.machine.Parts;
-import net.statemesh.node.dns.Questions.Query;
+import net.statemesh.node.dns.QueryResolver.Query;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
-/** DNS over UDP and TCP for the pods of a zone (RFC 1035). Questions about the zone never wait behind those about the rest of the world. */
+/**
+ * Serves DNS over UDP and TCP to the zone's pods (RFC 1035). Forwarded queries run on virtual threads, so UDP queries
+ * for zone names never wait for them.
+ */
 public final class DnsServer implements AutoCloseable {
     public static final int PORT = 53;
 
-    /** Questions that wait for others, and those of one client: a pod that asks for more is answered with a failure. */
+    /** Limits pending forwarded UDP queries, in total and per client. Further queries get SERVFAIL. */
     private static final int MAX_WAITING = 2000;
 
     private static final int MAX_WAITING_OF_ONE = 200;
@@ -39,15 +42,15 @@ public final class DnsServer implements AutoCloseable {
     private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
-    private final Questions questions;
+    private final QueryResolver questions;
     private final Predicate<InetAddress> mayAsk;
     private final DatagramChannel datagrams;
     private final ServerSocket connections;
-    private final Shares waiting = new Shares(MAX_WAITING, MAX_WAITING_OF_ONE);
-    private final Shares connected = new Shares(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ONE);
+    private final ClientLimiter waiting = new ClientLimiter(MAX_WAITING, MAX_WAITING_OF_ONE);
+    private final ClientLimiter connected = new ClientLimiter(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ONE);
     private final Parts parts = new Parts();
 
-    private DnsServer(Questions questions, Predicate<InetAddress> mayAsk, InetSocketAddress listen) throws IOException {
+    private DnsServer(QueryResolver questions, Predicate<InetAddress> mayAsk, InetSocketAddress listen) throws IOException {
         this.questions = questions;
         this.mayAsk = mayAsk;
         try {
@@ -62,11 +65,12 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * Listens from now on.
+     * Starts the server.
      *
-     * @param mayAsk everybody else is refused: a server that answers the whole world is used to flood others
+     * @param mayAsk the allowed clients. Others are refused, because an open resolver enables amplification
+     *     attacks.
      */
-    static DnsServer open(InetSocketAddress listen, Questions questions, Predicate<InetAddress> mayAsk)
+    static DnsServer open(InetSocketAddress listen, QueryResolver questions, Predicate<InetAddress> mayAsk)
             throws IOException {
         DnsServer server = new DnsServer(questions, mayAsk, listen);
         Thread.ofPlatform().name("dns-udp").daemon().start(server::serveDatagrams);
@@ -114,7 +118,7 @@ public final class DnsServer implements AutoCloseable {
         } else if (waiting.take(client.getAddress())) {
             Thread.ofVirtual().name("dns-forward").start(() -> {
                 try {
-                    send(questions.askOthers(query, false), client);
+                    send(questions.forward(query, false), client);
                 } catch (IOException e) {
                     LOG.debug("client={} is gone: {}", client, e.getMessage());
                 } finally {
@@ -145,7 +149,7 @@ public final class DnsServer implements AutoCloseable {
                 }
             } catch (IOException e) {
                 if (!connections.isClosed()) {
-                    LOG.warn("a connection could not be taken: {}", e.toString());
+                    LOG.warn("a DNS connection could not be accepted: {}", e.toString());
                 }
             }
         }
@@ -163,12 +167,12 @@ public final class DnsServer implements AutoCloseable {
                     return;
                 }
                 byte[] reply =
-                        answer(query, client).map(Message::toWire).orElseGet(() -> questions.askOthers(query, true));
+                        answer(query, client).map(Message::toWire).orElseGet(() -> questions.forward(query, true));
                 socket.getOutputStream().write(Upstream.framed(reply));
                 wire = next(in);
             }
         } catch (IOException e) {
-            LOG.debug("client={} has ended its connection: {}", client, e.getMessage());
+            LOG.debug("client={} closed its connection: {}", client, e.getMessage());
         } finally {
             connected.giveBack(client);
         }

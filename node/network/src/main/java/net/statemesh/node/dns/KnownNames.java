@@ -30,12 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What has a name in the zone, as the API said last. It is kept on disk, so that an agent that starts while the API is away goes on where
- * the one before it ended.
+ * Keeps the zone's DNS names up to date from the API. They are saved to disk, so that an agent that starts while the
+ * API server is unavailable can still resolve them.
  */
 public final class KnownNames implements NodeApi.ServicesListener, NodeApi.NodesListener, AutoCloseable {
-    /** Changes that come together are taken together. */
-    private static final Duration GATHERING = Duration.ofMillis(10);
+    /** The pause between updates, which batches changes. */
+    private static final Duration BATCH_PAUSE = Duration.ofMillis(10);
 
     private static final Duration SAVING = Duration.ofSeconds(5);
 
@@ -48,12 +48,12 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     private record Seen(Supplier<List<Service>> services, Supplier<List<EndpointSlice>> slices) {}
 
     private final Path file;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore changeSignal = new Semaphore(0);
     private final Parts parts = new Parts();
     private volatile @Nullable Seen seen;
     private volatile Set<String> lostNodes = Set.of();
 
-    /** Used by the thread that learns. */
+    /** Only the thread that runs {@code learn} uses this. */
     private final PerService<ServiceNames> read =
             new PerService<>((service, own) -> ServicesRead.of(service, own, lostNodes));
 
@@ -64,7 +64,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
 
     private final AtomicBoolean isUnsaved = new AtomicBoolean();
 
-    /** @param file where they are kept */
+    /** Loads the names from {@code file}, and saves later changes there. */
     public KnownNames(Path file) {
         this.file = file;
         load();
@@ -76,7 +76,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         return names.all();
     }
 
-    /** {@link ZoneNames#NONE} until something is known. */
+    /** Returns the current names, or {@link ZoneNames#NONE} if none were loaded yet. */
     ZoneNames now() {
         return names;
     }
@@ -84,7 +84,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     @Override
     public void services(Supplier<List<Service>> all, Supplier<List<EndpointSlice>> slices) {
         seen = new Seen(all, slices);
-        news.release();
+        changeSignal.release();
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         Set<String> lost = LostNodes.of(all);
         if (!lost.equals(lostNodes)) {
             lostNodes = lost;
-            news.release();
+            changeSignal.release();
         }
     }
 
@@ -107,8 +107,8 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     }
 
     private Duration learn() throws InterruptedException {
-        news.acquire();
-        news.drainPermits();
+        changeSignal.acquire();
+        changeSignal.drainPermits();
         Seen latest = seen;
         if (latest != null) {
             Delta<ServiceNames> delta = read.update(latest.services(), latest.slices(), lostNodes);
@@ -121,7 +121,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
                 isUnsaved.set(true);
             }
         }
-        return GATHERING;
+        return BATCH_PAUSE;
     }
 
     private synchronized Duration save() throws IOException {
@@ -145,7 +145,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         try {
             names = ZoneNames.of(JSON.readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {}));
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, names wait for the API: {}", file, e.getMessage());
+            LOG.warn("{} cannot be read, so names are unavailable until the API server responds: {}", file, e.getMessage());
         }
     }
 }

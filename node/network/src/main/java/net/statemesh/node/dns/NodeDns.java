@@ -18,7 +18,7 @@ import net.statemesh.node.network.ZoneRanges;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Names for the pods of this node: who answers, from what, and where pods ask. */
+/** Assembles this node's cluster DNS: the server, its names, and the resolver configuration of pods. */
 public final class NodeDns implements AutoCloseable {
     private static final String FILE = "names.json";
     private static final Logger LOG = LoggerFactory.getLogger(NodeDns.class);
@@ -29,17 +29,17 @@ public final class NodeDns implements AutoCloseable {
     private final boolean open;
 
     /**
-     * Answers at once, from what the agent before this one knew.
+     * Starts serving immediately, from the names that the previous agent saved.
      *
-     * @param zone its name
-     * @param address of this node
-     * @param podCidr range of this node's pods
+     * @param zone the zone's name
+     * @param address this node's address
+     * @param podCidr this node's pod range
      */
     public NodeDns(String nodeName, String zone, String address, String podCidr, Path stateDirectory) {
         this(nodeName, zone, address, ZoneRanges.ofZone(Ipv4Range.of(podCidr)), stateDirectory);
     }
 
-    /** The same in a zone with the given range, from which alone it accepts queries. */
+    /** Starts serving in a zone with the given range. It accepts queries only from that range and from loopback. */
     public NodeDns(String nodeName, String zone, String address, Ipv4Range range, Path stateDirectory) {
         names = parts.keep(new KnownNames(stateDirectory.resolve(FILE)));
         resolvers = new PodResolvers(nodeName, address);
@@ -48,7 +48,7 @@ public final class NodeDns implements AutoCloseable {
         open = listen(nodeName, address, new Authority(zone, isOfZone), isOfZone);
     }
 
-    /** A node whose port is taken, or that may not take it, still runs pods: they ask where the node itself does. */
+    /** Returns false if the port cannot be bound. Pods then still run, with the node's resolver. */
     private boolean listen(String nodeName, String address, Authority authority, Predicate<String> isOfZone) {
         Upstream upstream = new Upstream(() -> Resolver.ofNode().servers().stream()
                 .filter(server -> !server.equals(address))
@@ -57,12 +57,12 @@ public final class NodeDns implements AutoCloseable {
         try {
             parts.keep(DnsServer.open(
                     new InetSocketAddress(InetAddress.getByName(address), DnsServer.PORT),
-                    new Questions(authority, names::now, upstream),
+                    new QueryResolver(authority, names::now, upstream),
                     client -> isOfZone.test(client.getHostAddress()) || client.isLoopbackAddress()));
             return true;
         } catch (IOException e) {
             LOG.warn(
-                    "node={} pods find no names of the zone, because {}:{} cannot be listened at: {}; free the port and restart the agent",
+                    "node={} pods cannot resolve zone names, because the DNS server cannot bind {}:{}: {}; free the port and restart the agent",
                     nodeName,
                     address,
                     DnsServer.PORT,
@@ -71,7 +71,6 @@ public final class NodeDns implements AutoCloseable {
         }
     }
 
-    /** Whether the server has its port. */
     public boolean isListening() {
         return open;
     }
@@ -81,26 +80,26 @@ public final class NodeDns implements AutoCloseable {
         return names;
     }
 
-    /** All Services of the zone, as the API said last. */
+    /** Returns the last known Services of the zone. */
     public List<ServiceNames> services() {
         return names.all();
     }
 
-    /** Where a pod asks. */
     public Resolver resolver(Pod pod) {
         return open ? resolvers.of(pod) : Resolver.ofNode();
     }
 
     /**
-     * Who wants to hear of all Services.
+     * Returns the listener that updates the names.
      *
-     * @param haveAddresses whether pods of this node reach Services at their own addresses
+     * @param haveAddresses whether this node's pods can reach cluster IPs. If not, all Services are treated as
+     *     headless.
      */
     public NodeApi.ServicesListener names(boolean haveAddresses) {
         return haveAddresses ? names : (all, slices) -> names.services(() -> ServicesRead.headless(all.get()), slices);
     }
 
-    /** Who wants to hear of all nodes. */
+    /** Returns the listeners that must receive all nodes. */
     public List<NodeApi.NodesListener> listeners() {
         return List.of(names, resolvers);
     }

@@ -17,24 +17,23 @@ import net.statemesh.node.container.Resolver;
 import net.statemesh.node.kube.NodeApi;
 
 /**
- * How a pod looks up names: at its node, and where that does not answer, at other nodes. Resolvers take three servers and ask the next one
- * as soon as nobody listens at the first, so that an agent can be replaced without anybody noticing.
+ * Builds each pod's resolver configuration. It lists the pod's node first and then two other nodes. Resolvers try the
+ * next server as soon as a port is closed, so an agent can restart without disrupting DNS.
  */
 public final class PodResolvers implements NodeApi.NodesListener {
-    /** The C library reads no more, resolv.conf(5). */
+    /** The limit of the C library; see resolv.conf(5). */
     private static final int MAX_SERVERS = 3;
 
     private final String nodeName;
     private final String address;
     private volatile List<String> others = List.of();
 
-    /** @param address of this node, where its server listens */
     public PodResolvers(String nodeName, String address) {
         this.nodeName = nodeName;
         this.address = address;
     }
 
-    /** Each node names the next ones of the alphabet, so that no node answers for all others. */
+    /** Chooses the next ready nodes in alphabetical order as fallbacks, which spreads the load. */
     @Override
     public void nodes(List<Node> all) {
         List<Node> living = new ArrayList<>(all.stream()
@@ -55,7 +54,7 @@ public final class PodResolvers implements NodeApi.NodesListener {
                 .toList();
     }
 
-    /** As {@code dnsPolicy} says. */
+    /** Returns the configuration that the pod's {@code dnsPolicy} selects. */
     public Resolver of(Pod pod) {
         boolean asksZone = switch (Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst")) {
             case "ClusterFirst" -> !Boolean.TRUE.equals(pod.getSpec().getHostNetwork());

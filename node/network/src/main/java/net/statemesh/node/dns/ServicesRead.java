@@ -18,11 +18,11 @@ import net.statemesh.dns.ServiceNames;
 import net.statemesh.dns.ServiceNames.Port;
 import org.jspecify.annotations.Nullable;
 
-/** From Services and EndpointSlices to what has a name. Pure. */
+/** Converts Services and EndpointSlices to DNS names. */
 final class ServicesRead {
     private ServicesRead() {}
 
-    /** For nodes that do not lead from the addresses of Services to their replicas: names lead there instead. */
+    /** Removes the cluster IPs, so that names resolve to replicas on nodes that cannot translate Service addresses. */
     static List<Service> headless(Collection<Service> services) {
         return services.stream()
                 .map(service -> new ServiceBuilder(service)
@@ -33,7 +33,7 @@ final class ServicesRead {
                 .toList();
     }
 
-    /** @param lostNodes whose replicas answer nobody, whatever their slices say */
+    /** Omits the endpoints on {@code lostNodes}, even if their slices list them as ready. */
     static ServiceNames of(Service service, List<EndpointSlice> slices, Set<String> lostNodes) {
         String address = text(service.getSpec().getClusterIP());
         String remoteName = RegionNames.imported(service, RegionNames.PEER_SERVICE);
@@ -64,7 +64,7 @@ final class ServicesRead {
                         .map(address -> new ServiceNames.Endpoint(address, text(endpoint.getHostname()), ports)));
     }
 
-    /** Nothing said means yes. */
+    /** An unset condition means ready. */
     private static boolean isReady(Endpoint endpoint) {
         return endpoint.getConditions() == null
                 || !Boolean.FALSE.equals(endpoint.getConditions().getReady());

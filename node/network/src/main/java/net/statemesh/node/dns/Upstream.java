@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.xbill.DNS.Message;
 
-/** Asks the servers of this node about everything that is not the zone's. */
+/** Forwards queries for names outside the zone to the node's DNS servers, with a random query ID. */
 final class Upstream {
-    /** A second try follows, while the client still waits. */
+    /** Short enough to retry while the client still waits. */
     private static final int TIMEOUT_MILLIS = 1500;
 
     private static final int ROUNDS = 2;
@@ -28,12 +28,12 @@ final class Upstream {
     private final Supplier<List<InetSocketAddress>> servers;
     private final SecureRandom random = new SecureRandom();
 
-    /** @param servers asked for each question: they change with the network */
+    /** Calls {@code servers} for each query, because they change with the network. */
     Upstream(Supplier<List<InetSocketAddress>> servers) {
         this.servers = servers;
     }
 
-    /** The reply with the question's own number; empty when nobody answers. */
+    /** Returns the reply with the query's original ID, or empty if no server responds. */
     Optional<byte[]> ask(byte[] query, boolean overTcp) {
         byte[] asked = query.clone();
         number(asked, random.nextInt(1 << (ID_BYTES * BYTE_BITS)));
@@ -44,7 +44,7 @@ final class Upstream {
                     number(reply, number(query));
                     return Optional.of(reply);
                 } catch (IOException e) {
-                    // the next one may answer
+                    // Try the next server.
                 }
             }
         }
@@ -67,7 +67,7 @@ final class Upstream {
         }
     }
 
-    /** Anybody may send something to an open port: the number and the question have to be ours. */
+    /** Datagrams can be spoofed, so the ID and the question must match the query. */
     private static boolean answers(byte[] reply, byte[] query) {
         try {
             Message read = new Message(reply);
@@ -90,7 +90,7 @@ final class Upstream {
         }
     }
 
-    /** As over TCP, with its length before it (RFC 1035, section 4.2.2). */
+    /** Adds the length prefix for TCP (RFC 1035, section 4.2.2). */
     static byte[] framed(byte[] message) {
         byte[] framed = new byte[message.length + ID_BYTES];
         number(framed, message.length);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The DNS server that the pods of this node ask. */
+/** The cluster DNS server for this node's pods. */
 @NullMarked
 package net.statemesh.node.dns;
 

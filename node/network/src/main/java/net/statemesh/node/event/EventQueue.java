@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends events to the API in order. While the API is away they wait; the oldest ones of a full queue give way to new ones. */
+/**
+ * Sends Events to the API server in order, from one background thread. They wait while the server is unavailable, and a
+ * full queue drops its oldest Event.
+ */
 public final class EventQueue implements EventSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);
     private static final int CAPACITY = 500;
     private static final int MAX_MESSAGE = 1_000;
-    /** First digit of the codes of answers that will not be better the next time: the namespace is gone, for example. */
+    /** Events that get a 4xx response, for example because the namespace is gone, are not retried. */
     private static final int CLIENT_ERROR = 4;
 
     private final NodeApi api;
@@ -37,7 +40,7 @@ public final class EventQueue implements EventSink, AutoCloseable {
     private @Nullable Unsent unsent;
     private final Daemon sender;
 
-    /** Judged once, however often it must be sent. */
+    /** An Event with its verdict, which is computed only once across retries. */
     private record Unsent(Event event, EventSeries.Verdict verdict) {}
 
     public EventQueue(NodeApi api, String nodeName, Clock clock) {

@@ -7,15 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides which events are worth an object: what repeats itself counts up the first one, and no pod writes more than a few a minute.
- * Otherwise one probe that fails every second would fill the API. Pure but for what it remembers; not safe for use by several threads.
+ * Deduplicates and rate-limits Events, so that a probe that fails every second cannot flood the API. A repeated Event
+ * increments the count of the first, and each pod has a token bucket. The class is not thread-safe.
  */
 final class EventSeries {
-    /** How long a repetition belongs to the event before it. */
+    /** The longest gap after which an Event still counts as a repetition. */
     static final Duration SERIES = Duration.ofHours(1);
-    /** Events that a pod may have at once. */
+    /** The size of a pod's token bucket. */
     static final int BURST = 25;
-    /** How long it takes until a pod may have one more. */
+    /** The time to earn one token. */
     static final Duration REFILL = Duration.ofSeconds(30);
 
     private static final int MAX_REMEMBERED = 2_000;
@@ -29,15 +29,14 @@ final class EventSeries {
     private final Map<Kind, Written> written = bounded();
     private final Map<String, Budget> budgets = bounded();
 
-    /** What to do with an event. */
     sealed interface Verdict {
-        /** It is the first of its kind. */
+        /** The Event must be created. */
         record First() implements Verdict {}
 
-        /** It repeats an event that was written: {@code count} times now, this one included. */
+        /** The Event repeats the named one. The count includes this occurrence. */
         record Repeats(String name, int count) implements Verdict {}
 
-        /** Its pod has had too many. */
+        /** The Event is dropped by the rate limit. */
         record TooMany() implements Verdict {}
     }
 
@@ -51,7 +50,7 @@ final class EventSeries {
                 : new Verdict.Repeats(before.name(), before.count() + 1);
     }
 
-    /** The API has it. */
+    /** Records that the API server stored the Event. */
     void wrote(String podUid, String reason, String message, String name, int count, Instant now) {
         written.put(new Kind(podUid, reason, message), new Written(name, count, now));
     }

@@ -3,11 +3,9 @@ package net.statemesh.node.event;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** Takes note of what happened to pods. Never blocks and never fails. */
+/** Records Events about pods. Calls never block or fail. */
 public interface EventSink {
-    /** Things that went as they should. */
     void normal(Pod pod, String reason, String message);
 
-    /** Things that somebody may have to look at. */
     void warning(Pod pod, String reason, String message);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Events of the Kubernetes API: what happened to a pod, why, and who did it. */
+/** Writes Kubernetes Events about pods. */
 @NullMarked
 package net.statemesh.node.event;
 

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 
-/** A TokenRequest for a pod. */
+/** Requests a service account token that is bound to a pod. */
 final class AccountToken {
 
     private AccountToken() {}

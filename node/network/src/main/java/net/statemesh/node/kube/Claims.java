@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the API says of the volumes that pods claim. By default there are none. */
+/** Reads the API objects behind a pod's volume claims. The default methods find nothing. */
 public interface Claims {
     default Optional<PersistentVolumeClaim> claim(String namespace, String name) {
         return Optional.empty();

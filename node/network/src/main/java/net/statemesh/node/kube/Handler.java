@@ -4,7 +4,7 @@ package net.statemesh.node.kube;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.function.Consumer;
 
-/** An informer's three callbacks as two. */
+/** Adapts an informer's callbacks, treating additions and updates alike. */
 record Handler<T>(Consumer<T> changed, Consumer<T> deleted) implements ResourceEventHandler<T> {
     @Override
     public void onAdd(T object) {

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.node.kube.NodeApi.Following;
 
-/** {@link NodeApi} with the node's own client certificate, from its kubeconfig. */
+/** Implements {@link NodeApi} with a Kubernetes client and the node's credentials. */
 public final class KubernetesApi implements NodeApi {
     private static final String LEASES = "kube-node-lease";
     private static final int NOT_FOUND = 404;
@@ -42,7 +42,7 @@ public final class KubernetesApi implements NodeApi {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int RECONNECT_MILLIS = 500;
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
-    /** The master has conditions of its own beside those of the agent. */
+    /** A strategic merge keeps the conditions that the master writes. */
     private static final PatchContext KEEPING_OTHERS = PatchContext.of(PatchType.STRATEGIC_MERGE);
 
     private final String nodeName;
@@ -58,12 +58,12 @@ public final class KubernetesApi implements NodeApi {
     /** Reads the kubeconfig; does not connect yet. */
     public static KubernetesApi open(String nodeName, Path kubeconfig) {
         Config access = Config.fromKubeconfig(new File(kubeconfig.toString()));
-        // the key is PKCS #8, from which the client does not tell the algorithm
+        // The client cannot detect the algorithm of a PKCS #8 key.
         access.setClientKeyAlgo("EC");
         return open(nodeName, access);
     }
 
-    /** Does not connect yet. */
+    /** Creates the client without connecting. */
     public static KubernetesApi open(String nodeName, Config access) {
         Config config = new ConfigBuilder(access)
                 .withRequestTimeout(TIMEOUT_MILLIS)
@@ -194,7 +194,7 @@ public final class KubernetesApi implements NodeApi {
         }
     }
 
-    /** Where another object has taken the name, Kubernetes calls a patch that names the old uid invalid, not in conflict. */
+    /** If a new object has the same name, Kubernetes rejects the old UID as invalid instead of as a conflict. */
     private static boolean namesAnotherUid(KubernetesClientException e) {
         return e.getStatus() != null
                 && e.getStatus().getDetails() != null
@@ -276,7 +276,7 @@ public final class KubernetesApi implements NodeApi {
         String patch =
                 client.getKubernetesSerialization().asJson(Map.of("count", count, "lastTimestamp", lastTimestamp));
         try {
-            // by the object: by its name alone the client would read it first, which nodes may not
+            // Given only a name, the client would first read the Event, which nodes may not do.
             client.resource(new EventBuilder()
                             .withNewMetadata()
                             .withNamespace(namespace)

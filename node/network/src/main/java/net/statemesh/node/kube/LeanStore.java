@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Objects without what no agent reads, which is most of their memory: every agent has all Services of its zone. */
+/**
+ * An informer store that strips unused metadata. That saves most of the memory, which matters because every agent
+ * caches all Services of its zone.
+ */
 final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> implements Supplier<List<T>> {
     /** For each reader, the keys that have changed since it last asked. */
     private final Map<Object, Set<String>> changed = new HashMap<>();

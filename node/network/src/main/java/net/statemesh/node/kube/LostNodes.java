@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import net.statemesh.api.node.NodeLife;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes whose replicas answer nobody, whatever the API still says of them. */
+/** Finds the dead and lost nodes, whose replicas are unreachable even if the API lists them as ready. */
 public final class LostNodes {
     private LostNodes() {}
 
-    /** Their names. */
+    /** Returns the names of those nodes. */
     public static Set<String> of(Collection<Node> all) {
         return all.stream()
                 .filter(LostNodes::isLost)

@@ -21,8 +21,8 @@ import net.statemesh.api.health.HealthDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent asks of the Kubernetes API. Calls block; while the API is away they fail with the client's own exception, and the
- * caller tries again later. Watches come back by themselves.
+ * The agent's operations on the Kubernetes API. Calls block. While the API server is unavailable they throw the
+ * client's exception, and the caller retries. Watches reconnect automatically.
  */
 public interface NodeApi extends Claims, AutoCloseable {
     /** Follows the pods bound to this node for as long as this API is open. */
@@ -31,25 +31,25 @@ public interface NodeApi extends Claims, AutoCloseable {
     /** Follows all nodes; the listener receives the whole set after each change that affects it. */
     void followNodes(NodesListener listener);
 
-    /** Follows all Services of the zone and where they lead. */
+    /** Follows all Services and EndpointSlices of the zone. */
     void followServices(ServicesListener listener);
 
-    /** Follows all network policies, and the namespaces that they speak of. */
+    /** Follows all network policies and namespaces. */
     void followPolicies(PoliciesListener listener);
 
-    /** Follows this node's part in the health protocol. */
+    /** Follows this node's configuration for the health protocol. */
     void followHealth(Consumer<HealthDocument> listener);
 
-    /** Tells {@code changed} when this ConfigMap is first seen, changes or goes, until the answer is closed. */
+    /** Runs {@code changed} when the ConfigMap appears, changes or is deleted, until the result is closed. */
     Following followConfigMap(String namespace, String name, Runnable changed);
 
-    /** Tells {@code changed} when this Secret is first seen, changes or goes, until the answer is closed. */
+    /** Runs {@code changed} when the Secret appears, changes or is deleted, until the result is closed. */
     Following followSecret(String namespace, String name, Runnable changed);
 
-    /** Labels of this node as they are now, whoever set them. */
+    /** Reads this node's current labels, including those that others set. */
     Map<String, String> nodeLabels();
 
-    /** Creates the Node, or merges labels and annotations into the one that is there; answers it. */
+    /** Creates the Node, or merges labels, annotations and spec into the existing one, and returns it. */
     Node register(Node node);
 
     void patchNodeStatus(Node node);
@@ -61,10 +61,10 @@ public interface NodeApi extends Claims, AutoCloseable {
         throw new KubernetesClientException("this API cannot read a pod");
     }
 
-    /** False when the pod is gone. */
+    /** Returns false if the pod no longer exists. */
     boolean patchPodStatus(Pod pod, PodStatus status);
 
-    /** Lets the API forget a pod of which nothing runs any more; harmless when it is gone. */
+    /** Deletes the object of a pod that has fully stopped. A missing pod is not an error. */
     void finishDeletion(Pod pod);
 
     Optional<Map<String, byte[]>> configMap(String namespace, String name);
@@ -72,7 +72,7 @@ public interface NodeApi extends Claims, AutoCloseable {
     @Override
     Optional<Map<String, byte[]>> secret(String namespace, String name);
 
-    /** A new token of a pod's account, which ends with the pod. */
+    /** Requests a service account token that becomes invalid when the pod is deleted. */
     default String token(Pod pod, List<String> audiences, Duration lifetime) {
         throw new KubernetesClientException("this API gives no tokens");
     }
@@ -80,19 +80,19 @@ public interface NodeApi extends Claims, AutoCloseable {
     /** Creates an event. */
     void record(Event event);
 
-    /** An event that was created has happened again; {@code lastTimestamp} as in the event. False when it has expired. */
+    /** Updates the count and timestamp of a repeated Event. Returns false if the Event has expired. */
     boolean countUp(String namespace, String event, int count, String lastTimestamp);
 
     @Override
     void close();
 
-    /** Something that is followed until this is closed. */
+    /** A watch that runs until it is closed. */
     interface Following extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** Receives what changes about the pods of this node, one call at a time. */
+    /** Receives changes to this node's pods, one call at a time. */
     interface PodListener {
         /** A pod appeared or changed. */
         void changed(Pod pod);
@@ -100,16 +100,16 @@ public interface NodeApi extends Claims, AutoCloseable {
         /** The API confirmed that this pod does not exist any more. */
         void gone(Pod pod);
 
-        /** A list succeeded: these are all pods of the node. */
+        /** Receives all pods of the node after a successful list. */
         void listed(List<Pod> all);
     }
 
-    /** Hears of each change of a Service or EndpointSlice; who looks finds all that there are then. */
+    /** Called when a Service or EndpointSlice changes. The suppliers return the current lists. */
     interface ServicesListener {
         void services(Supplier<List<Service>> all, Supplier<List<EndpointSlice>> slices);
     }
 
-    /** Hears of each change of a network policy or namespace; who looks finds all that there are then. */
+    /** Called when a network policy or namespace changes. The suppliers return the current lists. */
     interface PoliciesListener {
         void policies(Supplier<List<NetworkPolicy>> all, Supplier<List<Namespace>> namespaces);
     }

@@ -18,8 +18,8 @@ import net.statemesh.datapath.changes.Delta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is made of each Service and its EndpointSlices of IPv4. It is made again only where one of them has changed: a zone has thousands,
- * and a change should be live within milliseconds. Used by one thread at a time.
+ * Caches a value derived from each Service and its IPv4 EndpointSlices. Only changed Services are recomputed, because a
+ * zone has thousands and a change should apply within milliseconds. The class is not thread-safe.
  */
 public final class PerService<T> {
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
@@ -33,7 +33,6 @@ public final class PerService<T> {
     private final Set<Key> stale = new LinkedHashSet<>();
     private @Nullable Object circumstances;
 
-    /** Makes it of one Service. */
     @FunctionalInterface
     public interface Maker<T> {
         T make(Service service, List<EndpointSlice> slices);
@@ -59,9 +58,9 @@ public final class PerService<T> {
     }
 
     /**
-     * What is made of all of them, in their order.
+     * Returns the values of all Services, in order.
      *
-     * @param latest what else the results depend on: another one makes all anew
+     * @param latest any other input of the values. If it changes, all are recomputed.
      */
     public List<T> of(Collection<Service> services, Collection<EndpointSlice> slices, Object latest) {
         update(() -> List.copyOf(services), () -> List.copyOf(slices), latest);

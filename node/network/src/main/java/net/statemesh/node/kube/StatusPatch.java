@@ -10,10 +10,13 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A merge patch (RFC 7396) that sets a pod's status as a whole, for this very pod and not for a later one of the same name. */
+/**
+ * Builds a merge patch (RFC 7396) that replaces a pod's status. It includes the UID, so it cannot apply to a later pod
+ * with the same name.
+ */
 final class StatusPatch {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** What a status may have had before and has no longer. */
+    /** The fields that must be cleared explicitly when the new status omits them. */
     private static final List<String> CLEARED =
             List.of("reason", "message", "podIP", "podIPs", "initContainerStatuses");
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the agent asks of the Kubernetes API. */
+/** The agent's access to the Kubernetes API. */
 @NullMarked
 package net.statemesh.node.kube;
 

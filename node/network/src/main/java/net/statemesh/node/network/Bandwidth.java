@@ -16,7 +16,7 @@ import net.statemesh.node.cri.SandboxLink;
 import net.statemesh.node.process.SystemCommand;
 
 /**
- * How fast a pod may send and receive, by the annotations that Kubernetes has for it. Each end of the link holds back what its side sends,
+ * Applies the Kubernetes bandwidth annotations of a pod. Each end of the veth shapes what it sends with a token bucket,
  * so that connections slow down instead of losing packets.
  */
 public final class Bandwidth {
@@ -26,7 +26,7 @@ public final class Bandwidth {
     private static final BigDecimal MOST = new BigDecimal("1e15");
     private static final String INNER_END = "eth0";
     private static final long LEAST_BURST_BYTES = 32_768;
-    /** What may pass at once, as a part of a second's worth. */
+    /** The burst size is this fraction of one second's traffic. */
     private static final int BURSTS_PER_SECOND = 50;
 
     private Bandwidth() {}
@@ -40,7 +40,7 @@ public final class Bandwidth {
         }
     }
 
-    /** Whether the node holds back what this pod receives. */
+    /** Returns whether the pod has an ingress limit. */
     public static boolean holdsIncoming(Pod pod) {
         return Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.<String, String>of())
                 .containsKey(INGRESS);
@@ -69,11 +69,11 @@ public final class Bandwidth {
                 return OptionalLong.of(rate.longValue());
             }
         } catch (IllegalArgumentException e) {
-            // told below
+            // The error is thrown below.
         }
         throw new StateMeshException(
                 NodeErrors.NETWORK,
-                "the annotation " + annotation + " is '" + text + "': write bits a second from 1k to 1P, as in 10M",
+                "the annotation " + annotation + " is '" + text + "': use bits per second from 1k to 1P, such as 10M",
                 List.of(),
                 List.of());
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.node.state.PrivateFiles;
 
-/** Tells containerd that {@link CniPlugin} connects the pods of this node. */
+/** Installs {@link CniPlugin} and the configuration that makes containerd use it. */
 public final class CniConfig {
     static final String VERSION = "0.4.0";
     private static final String FILE = "10-statemesh.conflist";
@@ -20,12 +20,12 @@ public final class CniConfig {
 
     private CniConfig() {}
 
-    /** Where the plugin is, beside the configuration. */
+    /** Returns the folder of the plugin executables. */
     public static Path programs(Path directory) {
         return directory.resolve("bin");
     }
 
-    /** Writes both where containerd watches for them; {@code socket} is where the plugin finds the agent. */
+    /** Writes the plugin and its configuration. The plugin reaches the agent at {@code socket}. */
     public static void write(Path directory, Path socket) {
         Path programs = PrivateFiles.directory(programs(directory));
         CniPlugin.files(socket)
@@ -33,7 +33,7 @@ public final class CniConfig {
         PrivateFiles.replace(directory.resolve(FILE), render().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Removes both, if they exist. */
+    /** Removes the plugin and its configuration, if they exist. */
     public static void remove(Path directory) throws IOException {
         Files.deleteIfExists(directory.resolve(FILE));
         Files.deleteIfExists(programs(directory).resolve(CniPlugin.NAME));

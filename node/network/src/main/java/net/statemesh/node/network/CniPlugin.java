@@ -6,18 +6,19 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The program that containerd starts for each pod (CNI specification 0.4.0). It forwards the request to {@link PodLinks}, and fails ADD
- * if that is not running. In Perl, since every Debian and Ubuntu has it: a JVM would take longer than the pod.
+ * The CNI plugin (specification 0.4.0) that containerd runs for each pod. It forwards the request to {@link PodLinks},
+ * and fails ADD if that is not running. It is written in Perl, which every Debian and Ubuntu has, because a JVM would
+ * start more slowly than the pod.
  */
 final class CniPlugin {
     static final String NAME = "statemesh";
-    /** containerd brings up the loopback link of each pod by a plugin of that name. */
+    /** containerd calls a plugin with this name to bring up each pod's loopback interface. */
     static final String LOOPBACK = "loopback";
 
     private static final String PROGRAM = """
             #!/usr/bin/perl
             # SPDX-License-Identifier: Apache-2.0
-            # Asks the agent of this node, and answers what it answers.
+            # Forwards the request to this node's agent and prints its response.
             use strict;
             use warnings;
             use IO::Socket::UNIX;
@@ -37,7 +38,7 @@ final class CniPlugin {
                     exit $code;
                 }
             }
-            # the link goes with the pod's network, and the agent frees the address when it is back
+            # The veth is deleted with the pod's namespace, and the agent frees the address when it restarts.
             exit 0 if ($ENV{CNI_COMMAND} // '') eq 'DEL';
             print qq({"cniVersion": "0.4.0", "code": 11, "msg": "the node's agent does not respond at $path"}\\n);
             exit 1;
@@ -45,7 +46,7 @@ final class CniPlugin {
 
     private CniPlugin() {}
 
-    /** What the program consists of, by the names under which containerd looks for it. */
+    /** Returns the executables by file name. */
     static Map<String, byte[]> files(Path socket) {
         byte[] program =
                 PROGRAM.replace("SOCKET", socket.toString().replace("'", "\\'")).getBytes(StandardCharsets.UTF_8);

@@ -12,20 +12,20 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 
 /**
- * What containerd wants to be done for a sandbox.
+ * A CNI request from containerd.
  *
- * @param plugin whom it asks
+ * @param plugin the name of the invoked plugin
  * @param command ADD, CHECK, DEL or VERSION
- * @param container id of the sandbox
- * @param namespace file of its network namespace; empty when that is gone
- * @param link name of the pod's end
+ * @param container the sandbox ID
+ * @param namespace the path of its network namespace; empty if that is gone
+ * @param link the interface name in the pod
  * @param podUid from {@code CNI_ARGS}; empty if it is missing
  */
 record CniRequest(String plugin, String command, String container, String namespace, String link, String podUid) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String POD_UID = "K8S_POD_UID=";
 
-    /** Lines {@code NAME=value} of its environment, an empty one, and the network's configuration. */
+    /** Parses {@code NAME=value} lines, an empty line, and the network configuration in JSON. */
     static CniRequest parse(String text) {
         int end = text.indexOf("\n\n");
         Map<String, String> environment = new HashMap<>();

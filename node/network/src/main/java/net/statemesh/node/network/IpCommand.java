@@ -8,7 +8,6 @@ import net.statemesh.node.process.SystemCommand;
 
 /** The {@code ip} command of iproute2, in the network namespace of this process. */
 class IpCommand {
-    /** Runs {@code ip route VERB ARGUMENTS}. */
     void route(String verb, String... arguments) {
         List<String> command = new ArrayList<>(List.of("ip", "route", verb));
         command.addAll(List.of(arguments));

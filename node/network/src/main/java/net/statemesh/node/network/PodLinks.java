@@ -24,10 +24,10 @@ import net.statemesh.node.cri.SandboxLink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects and disconnects pods when containerd asks for it, through {@link CniPlugin}. */
+/** Serves the requests of {@link CniPlugin} on a Unix socket, by creating and deleting the veth pairs of pods. */
 public final class PodLinks implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 1 << 20;
-    /** Links have names of at most 15 characters. */
+    /** Interface names have at most 15 characters, including the prefix. */
     private static final int NAME_CHARACTERS = 11;
 
     private static final int FAILED = 100;
@@ -60,7 +60,7 @@ public final class PodLinks implements AutoCloseable {
         Thread.ofVirtual().name("pod links").start(this::serve);
     }
 
-    /** Addresses of sandboxes that are gone are free again. */
+    /** Frees the addresses of all other sandboxes. */
     public void keepOnly(Set<String> sandboxIds) {
         addresses.keepOnly(sandboxIds);
     }
@@ -72,7 +72,7 @@ public final class PodLinks implements AutoCloseable {
                 Thread.ofVirtual().name("pod link").start(() -> answer(asking));
             } catch (IOException e) {
                 if (server.isOpen()) {
-                    LOG.warn("containerd's question about a pod's network was lost: {}", e.getMessage());
+                    LOG.warn("a CNI request could not be accepted: {}", e.getMessage());
                 }
             }
         }
@@ -83,17 +83,17 @@ public final class PodLinks implements AutoCloseable {
             byte[] request = Channels.newInputStream(asking).readNBytes(MAX_REQUEST_BYTES);
             asking.write(StandardCharsets.UTF_8.encode(answer(new String(request, StandardCharsets.UTF_8))));
         } catch (IOException e) {
-            LOG.warn("containerd did not hear about a pod's network: {}", e.getMessage());
+            LOG.warn("the response to a CNI request could not be sent: {}", e.getMessage());
         }
     }
 
-    /** Exit code and output of the plugin. */
+    /** Returns the plugin's exit code, a newline, and its output. */
     private String answer(String text) {
         try {
             CniRequest request = CniRequest.parse(text);
             return "0\n" + (request.plugin().equals(CniPlugin.LOOPBACK) ? loopback(request) : pod(request));
         } catch (StateMeshException | KernelException | UncheckedIOException e) {
-            LOG.warn("a pod's network: {}", e.getMessage());
+            LOG.warn("a CNI request failed: {}", e.getMessage());
             return "1\n" + result().put("code", FAILED).put("msg", e.getMessage());
         }
     }

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the routes of this network namespace in step with the nodes of the zone. A node that goes away loses its route; while the
- * API is away all routes stay.
+ * Keeps a route to the pod range of every other node. A deleted node's route is removed. While the API server is
+ * unavailable, all routes stay.
  */
 public final class RouteTable implements NodeApi.NodesListener {
     private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
@@ -22,12 +22,7 @@ public final class RouteTable implements NodeApi.NodesListener {
     private final IpCommand ip;
     private final Map<String, String> present = new HashMap<>();
 
-    /**
-     * The routes of one node.
-     *
-     * @param podCidr range of its own pods
-     * @param address its own address
-     */
+    /** Creates the table for the node with this pod range and address. */
     public RouteTable(String nodeName, String podCidr, String address) {
         this(Routes.Place.of(nodeName, podCidr, address), new IpCommand());
     }

@@ -12,19 +12,14 @@ import java.util.TreeMap;
 import net.statemesh.machine.Ipv4Range;
 
 /**
- * Which route leads to the pods of each other node. Pure. What a node says about itself is believed only as far as it could be true: a
- * pod range as large as our own and beside it, an address beside our own, and nothing that a node had before it. Otherwise one node
- * could draw the traffic of all others to itself.
+ * Computes the routes to the pods of other nodes. A node's claims are checked, so that it cannot attract other nodes'
+ * traffic. Its pod range must have the size of ours, lie in the zone, and not overlap ours or an older node's. Its
+ * address must be in the node range.
  */
 final class Routes {
     private Routes() {}
 
-    /**
-     * This node's own place in the network.
-     *
-     * @param podRange from which its pods get addresses
-     * @param address of the node itself
-     */
+    /** This node's name, pod range and address. */
     record Place(String node, Ipv4Range podRange, Ipv4Range address) {
         static Place of(String node, String podCidr, String address) {
             return new Place(node, Ipv4Range.of(podCidr), Ipv4Range.of(address));
@@ -39,7 +34,7 @@ final class Routes {
         }
     }
 
-    /** Pod range to the address of the node that has it, for all nodes but this one. */
+    /** Maps each other node's pod range to that node's address. */
     static Map<String, String> to(List<Node> nodes, Place self) {
         Map<String, String> routes = new TreeMap<>();
         List<Ipv4Range> taken = new ArrayList<>();

@@ -5,13 +5,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 
-/** The network between the nodes, as this one sees it. */
+/** The interface through which this node reaches other nodes. */
 public final class Uplink {
     private static final int USUAL_MTU_BYTES = 1500;
 
     private Uplink() {}
 
-    /** The longest packet that leaves this node whole; pods must not make longer ones, or somebody on the way drops them. */
+    /**
+     * Returns the MTU of the interface with this address, or 1500 if it is unknown. Larger packets from pods would be
+     * dropped.
+     */
     public static int mtuBytes(String address) {
         try {
             NetworkInterface link = NetworkInterface.getByInetAddress(InetAddress.getByName(address));

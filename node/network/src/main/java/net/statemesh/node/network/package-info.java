@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The pod network of this node: CNI configuration and routes to the other nodes. */
+/** The pod network of this node: the CNI plugin and routes to other nodes. */
 @NullMarked
 package net.statemesh.node.network;
 

@@ -8,19 +8,19 @@ import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 
-/** A command that ends within seconds, such as {@code ip} or {@code mount}. */
+/** Runs a short command, such as {@code ip} or {@code mount}, with a timeout. */
 public final class SystemCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_OUTPUT_BYTES = 4_096;
 
     private SystemCommand() {}
 
-    /** Runs the command; when it fails, throws {@code code} with what the command said. */
+    /** Runs the command. A failure throws an exception with {@code code} and the command's output. */
     public static void run(ErrorCode code, List<String> command) {
         run(code, command, "");
     }
 
-    /** The same, with text on its standard input. */
+    /** Runs the command with text on its standard input. */
     public static void run(ErrorCode code, List<String> command, String input) {
         try {
             SystemProgram.Result ended = SystemProgram.of(command)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Commands of the operating system. */
+/** Runs operating system commands. */
 @NullMarked
 package net.statemesh.node.process;
 

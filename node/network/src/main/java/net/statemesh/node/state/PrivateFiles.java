@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 public final class PrivateFiles {
     private PrivateFiles() {}
 
-    /** A folder of mode 0700; existing parents keep their mode. */
+    /** Creates a folder with mode 0700. Existing parents keep their mode. */
     public static Path directory(Path path) {
         return directory(path, "rwx------");
     }
@@ -34,7 +34,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Replaces a file as {@link AtomicFile} does. Mode 0600. */
+    /** Replaces a file atomically, with mode 0600. */
     public static void replace(Path path, byte[] content) {
         replace(path, content, AtomicFile.OWNER_ONLY);
     }
@@ -47,7 +47,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Removes a folder with all that is in it, without following links. What is already gone is fine. */
+    /** Removes a folder recursively without following symbolic links. A missing folder is not an error. */
     public static void removeTree(Path root) {
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {

@@ -23,7 +23,7 @@ import net.statemesh.machine.Parts;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes that pods have sent and received, under the names that Kubernetes' own agent has for them. */
+/** Exports the network traffic of pods as metrics, under the kubelet's metric names. */
 @NullMarked
 public final class TrafficFigures implements MeterBinder, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -36,10 +36,10 @@ public final class TrafficFigures implements MeterBinder, AutoCloseable {
     private @Nullable MeterRegistry registry;
 
     /**
-     * Starts at once; nothing is read before somebody asks for figures.
+     * Starts polling, but reads nothing until a registry is bound.
      *
-     * @param traffic by the uid of the pod
-     * @param pods of this node
+     * @param traffic the counters by pod UID
+     * @param pods this node's pods
      */
     public TrafficFigures(Supplier<Map<String, Traffic>> traffic, Supplier<Collection<Pod>> pods) {
         this.traffic = traffic;
@@ -112,7 +112,7 @@ public final class TrafficFigures implements MeterBinder, AutoCloseable {
                     Traffic counted = figures.latest.get(uid);
                     return counted == null ? 0 : bytes.applyAsLong(counted);
                 })
-                .description("Bytes as they crossed the wire")
+                .description("Bytes on the wire, including headers")
                 .tags(Tags.of(
                         "namespace", pod.getMetadata().getNamespace(),
                         "pod", pod.getMetadata().getName(),

@@ -15,7 +15,7 @@ import net.statemesh.machine.Parts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One port of the node: each connection to it goes on to one of its targets. Those that are open outlive it. */
+/** Proxies each TCP connection on one node port to a random target. Closing it leaves established connections open. */
 final class Forwarder implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
@@ -26,7 +26,7 @@ final class Forwarder implements AutoCloseable {
     private final Daemon accepting;
     private volatile List<InetSocketAddress> targets;
 
-    /** @param connections that may still be opened */
+    /** Starts listening. Each connection takes a permit from {@code connections}. */
     Forwarder(InetSocketAddress at, List<InetSocketAddress> targets, Semaphore connections) throws IOException {
         this.targets = targets;
         this.connections = connections;
@@ -64,7 +64,7 @@ final class Forwarder implements AutoCloseable {
         }
     }
 
-    /** The end of one direction is passed on; a failure ends both. */
+    /** Copies one direction and propagates its half-close. A failure closes both sockets. */
     private static void copy(Socket from, Socket to) {
         try {
             from.setKeepAlive(true);

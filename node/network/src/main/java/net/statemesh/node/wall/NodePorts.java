@@ -22,19 +22,20 @@ import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.kube.PerService;
 
 /**
- * Listens at the node's address on the TCP ports of Services of type NodePort and LoadBalancer. What is passed on comes from the node, which
- * every wall lets in; pods never get here, since their own link leads them to a replica, and the ports lead to the addresses of pods alone.
+ * Serves the TCP node ports of NodePort and LoadBalancer Services at this node's address. Proxied connections come from
+ * the node, which network policies always admit, so only pod addresses are accepted as targets. Pods never reach this
+ * proxy, because the datapath translates node ports on their veth.
  */
 public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesListener, AutoCloseable {
 
-    /** Of all ports together. */
+    /** The limit across all ports. */
     static final int MAX_CONNECTIONS = 512;
 
-    private static final Duration GATHERING = Duration.ofMillis(50);
+    private static final Duration BATCH_PAUSE = Duration.ofMillis(50);
 
     private final String address;
     private final List<Ipv4Range> pods;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore changeSignal = new Semaphore(0);
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final Map<Integer, Forwarder> open = new HashMap<>();
     private final Daemon learning;
@@ -45,10 +46,10 @@ public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesL
     private boolean closed;
 
     /**
-     * Listens nowhere until it is told of Services.
+     * Creates the proxy, which opens ports as Services are reported.
      *
-     * @param address of this node
-     * @param pods all addresses that pods of the zone can have
+     * @param address this node's address
+     * @param pods the zone's pod ranges
      */
     public NodePorts(String address, List<Ipv4Range> pods) {
         this.address = address;
@@ -60,7 +61,7 @@ public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesL
     public void services(Supplier<List<Service>> all, Supplier<List<EndpointSlice>> slices) {
         this.slices = slices;
         this.services = all;
-        news.release();
+        changeSignal.release();
     }
 
     @Override
@@ -68,13 +69,13 @@ public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesL
         Set<String> lost = LostNodes.of(all);
         if (!lost.equals(lostNodes)) {
             lostNodes = lost;
-            news.release();
+            changeSignal.release();
         }
     }
 
     private Duration learn() throws InterruptedException, IOException {
-        news.acquire();
-        news.drainPermits();
+        changeSignal.acquire();
+        changeSignal.drainPermits();
         List<Service> exposed = services.get().stream()
                 .filter(service -> service.getSpec().getPorts().stream().anyMatch(NodePorts::isExposed))
                 .toList();
@@ -82,10 +83,10 @@ public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesL
         ports.of(exposed, exposed.isEmpty() ? List.of() : slices.get(), lostNodes)
                 .forEach(wanted::putAll);
         apply(wanted);
-        return GATHERING;
+        return BATCH_PAUSE;
     }
 
-    /** A port that another program has holds up no other, and is tried again. */
+    /** A port that is in use is retried later and does not block the others. */
     private synchronized void apply(Map<Integer, List<InetSocketAddress>> wanted) throws IOException {
         open.entrySet().stream()
                 .filter(port -> !wanted.containsKey(port.getKey()))
@@ -107,7 +108,7 @@ public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesL
             }
         }
         if (!taken.isEmpty()) {
-            news.release();
+            changeSignal.release();
             throw new IOException("the node cannot listen at " + address + " on the ports " + taken);
         }
     }

@@ -257,7 +257,7 @@ public class PodDatapath
         }
     }
 
-    /** An address that a pod has got belongs to nobody else any more, even if the pod that had it is still listed. */
+    /** An address belongs only to its newest pod, even if the previous owner is still listed. */
     private synchronized boolean raise(Datapath kernel, String podUid, SandboxLink link, boolean isHeld) {
         OptionalInt index = LinkNames.index(link.name());
         if (index.isEmpty()) {

@@ -12,11 +12,11 @@ import net.statemesh.api.Reason;
 import net.statemesh.datapath.kernel.Refused;
 import net.statemesh.datapath.policy.PodGroup;
 
-/** What people are told about packets that a wall kept back. Pure. */
+/** Builds the Event messages for packets that the datapath dropped. */
 final class Refusals {
     static final String REASON = Reason.CONNECTION_REFUSED;
 
-    /** Of one pod at a time: who scans ports does not fill the project's events. */
+    /** The limit per pod and call, so that a port scan cannot flood the project's Events. */
     private static final int MAX_MESSAGES = 5;
 
     private static final Map<Integer, String> PROTOCOLS = Map.of(1, "ICMP", 6, "TCP", 17, "UDP", 132, "SCTP");
@@ -24,9 +24,9 @@ final class Refusals {
     private Refusals() {}
 
     /**
-     * Messages by the link of the pod that they are about.
+     * Returns the messages by the pod's interface index.
      *
-     * @param policies names of those that a refusal is due to
+     * @param policies returns the names of the policies that caused a drop
      */
     static Map<Integer, List<String>> of(
             List<Refused> refused, Collection<PodGroup> groups, Function<Refused, List<String>> policies) {
@@ -64,7 +64,7 @@ final class Refusals {
         };
     }
 
-    /** Nobody wrote a policy that keeps pods from the nodes. */
+    /** The list is empty for built-in rules, such as the one that keeps pods from reaching nodes. */
     private static String because(List<String> policies) {
         return policies.isEmpty() ? "" : "; see " + String.join(", ", policies);
     }

@@ -16,16 +16,16 @@ import java.util.TreeMap;
 import net.statemesh.datapath.policy.PodGroup;
 import net.statemesh.machine.Ipv4Range;
 
-/** Which pods a zone has, as far as network policies can tell them apart. Pure. */
+/** Derives {@link PodGroup}s from pods and from the EndpointSlices that list a zone's pods. */
 public final class ZonePods {
-    /** On EndpointSlices that belong to no Service and carry the labels of their pods. */
+    /** Marks the EndpointSlices that belong to no Service and carry the labels of their pods. */
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
     private static final String POD_GROUPS = "pod-groups";
 
     private ZonePods() {}
 
-    /** Slices that say which pods there are, and not where a Service leads. */
+    /** Returns the slices that list pod groups rather than Service endpoints. */
     public static List<EndpointSlice> members(Collection<EndpointSlice> slices) {
         return slices.stream().filter(ZonePods::listsPods).toList();
     }
@@ -43,7 +43,7 @@ public final class ZonePods {
         return new TreeMap<>(Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()));
     }
 
-    /** Numbers of named ports, by protocol and name. */
+    /** Returns the named ports, with keys such as {@code TCP/web}. */
     static SortedMap<String, Integer> ports(Pod pod) {
         SortedMap<String, Integer> ports = new TreeMap<>();
         pod.getSpec().getContainers().stream()

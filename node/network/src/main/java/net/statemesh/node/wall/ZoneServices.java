@@ -18,7 +18,7 @@ import net.statemesh.datapath.service.Target;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
-/** Where Services lead. Pure. */
+/** Converts Services and EndpointSlices to the datapath's ports and targets. */
 final class ZoneServices {
     private static final Map<String, Integer> PROTOCOLS = Map.of("TCP", 6, "UDP", 17);
     private static final int STICKY_SECONDS = 10_800;
@@ -26,10 +26,10 @@ final class ZoneServices {
     private ZoneServices() {}
 
     /**
-     * Ports of one Service; none for one without an address of its own.
+     * Returns a Service's ports, or none if it has no cluster IP.
      *
-     * @param lostNodes whose replicas answer nobody, whatever their slices say
-     * @param localPods the pod range of this node
+     * @param lostNodes the nodes whose endpoints are omitted
+     * @param localPods this node's pod range
      */
     static List<net.statemesh.datapath.service.ServicePort> of(
             Service service, List<EndpointSlice> slices, Set<String> lostNodes, Ipv4Range localPods) {
@@ -70,10 +70,10 @@ final class ZoneServices {
                 .toList();
     }
 
-    /** Those that are ready; replicas that end still serve where no other does. */
+    /** Returns the ready endpoints, or else the terminating ones that still serve. */
     static List<Target> targets(ServicePort port, List<EndpointSlice> slices, Set<String> lostNodes) {
         List<Target> ready = targets(port, slices, lostNodes, ZoneServices::isReady);
-        return ready.isEmpty() ? targets(port, slices, lostNodes, ZoneServices::servesToTheEnd) : ready;
+        return ready.isEmpty() ? targets(port, slices, lostNodes, ZoneServices::isTerminatingButServing) : ready;
     }
 
     private static List<Target> targets(
@@ -97,19 +97,19 @@ final class ZoneServices {
                 }
             }
         }
-        // the same replicas in another order are the same to the kernel
+        // Sorting gives equal sets the same content ID.
         return found.stream()
                 .distinct()
                 .sorted(Comparator.comparing(Target::address).thenComparingInt(Target::port))
                 .toList();
     }
 
-    /** Nothing said means yes. */
+    /** An unset condition means ready. */
     private static boolean isReady(EndpointConditions conditions) {
         return !Boolean.FALSE.equals(conditions.getReady());
     }
 
-    private static boolean servesToTheEnd(EndpointConditions conditions) {
+    private static boolean isTerminatingButServing(EndpointConditions conditions) {
         return Boolean.TRUE.equals(conditions.getServing()) && Boolean.TRUE.equals(conditions.getTerminating());
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Network policies around the pods of this node, and the Services that they reach. */
+/** Enforces network policies for this node's pods, and connects them to Services. */
 @NullMarked
 package net.statemesh.node.wall;
 

@@ -58,7 +58,7 @@ class DnsServerTest {
         Thread.ofVirtual().start(this::playWorld);
         server = DnsServer.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Questions(
+                new QueryResolver(
                         new Authority("eu-1", address -> true),
                         () -> names,
                         new Upstream(() -> List.of((InetSocketAddress) world.getLocalSocketAddress()))),

@@ -5,19 +5,19 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps one client from taking what all share: so many things at once for all, and so many for each. */
-final class Shares {
+/** Limits concurrent operations in total and per client, so that one client cannot starve the others. */
+final class ClientLimiter {
     private final int maxAtOnce;
     private final int maxOfOne;
     private final Map<InetAddress, Integer> taken = new HashMap<>();
     private int all;
 
-    Shares(int maxAtOnce, int maxOfOne) {
+    ClientLimiter(int maxAtOnce, int maxOfOne) {
         this.maxAtOnce = maxAtOnce;
         this.maxOfOne = maxOfOne;
     }
 
-    /** False when there is none left for this client; otherwise {@link #giveBack} is owed. */
+    /** Takes a permit if one is available. The caller must then call {@link #giveBack}. */
     synchronized boolean take(InetAddress client) {
         int own = taken.getOrDefault(client, 0);
         if (all == maxAtOnce || own == maxOfOne) {

@@ -21,20 +21,20 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/** Finds the reply to a question: from the names of the zone at once, from elsewhere in its time. */
-final class Questions {
+/** Resolves DNS queries: zone names locally, and all others through the upstream servers. */
+final class QueryResolver {
     private final Authority authority;
     private final Supplier<ZoneNames> names;
     private final Upstream upstream;
     private final AtomicInteger turn = new AtomicInteger();
 
-    Questions(Authority authority, Supplier<ZoneNames> names, Upstream upstream) {
+    QueryResolver(Authority authority, Supplier<ZoneNames> names, Upstream upstream) {
         this.authority = authority;
         this.names = names;
         this.upstream = upstream;
     }
 
-    /** What one client wants to know. */
+    /** A query in both raw and parsed form. */
     static final class Query {
         private final byte[] wire;
         private final Message message;
@@ -44,7 +44,7 @@ final class Questions {
             this.message = message;
         }
 
-        /** Null for what is no question at all, to which nobody answers. */
+        /** Returns null for a malformed message or a response. Neither gets a reply. */
         static @Nullable Query read(byte[] wire) {
             try {
                 Message message = new Message(wire);
@@ -63,7 +63,7 @@ final class Questions {
         }
     }
 
-    /** What can be said without asking anybody; empty when {@link #askOthers} has to. */
+    /** Returns the local reply, or empty if the query needs {@link #forward}. */
     Optional<Message> answer(Query query) {
         Message message = query.message();
         if (message.getHeader().getOpcode() != Opcode.QUERY) {
@@ -77,11 +77,11 @@ final class Questions {
         }
         return ofZone(query.question().getName(), query.question().getType())
                 .filter(answer -> answer.alias() == null)
-                .map(answer -> isUnknowing() ? Replies.of(message, Rcode.SERVFAIL) : Replies.of(message, answer));
+                .map(answer -> hasNoNames() ? Replies.of(message, Rcode.SERVFAIL) : Replies.of(message, answer));
     }
 
-    /** Blocks for seconds where nobody answers. */
-    byte[] askOthers(Query query, boolean overTcp) {
+    /** Resolves a query that needs the upstream servers. It blocks for seconds if they do not respond. */
+    byte[] forward(Query query, boolean overTcp) {
         Record question = query.question();
         Optional<Answer> ours = ofZone(question.getName(), question.getType());
         if (ours.isEmpty()) {
@@ -92,11 +92,11 @@ final class Questions {
         return Replies.wire(reply, overTcp ? Message.MAXLENGTH : Replies.maxDatagramBytes(query.message()));
     }
 
-    /** The C library does not ask for what an alias leads to: it wants both at once. */
+    /** Adds the records of a CNAME's target, because the C library does not follow aliases itself. */
     private Message follow(Message query, Answer answer, boolean overTcp) {
         Name alias = answer.alias();
-        if (alias == null || isUnknowing()) {
-            return Replies.of(query, isUnknowing() ? Rcode.SERVFAIL : answer.code());
+        if (alias == null || hasNoNames()) {
+            return Replies.of(query, hasNoNames() ? Rcode.SERVFAIL : answer.code());
         }
         int type = query.getQuestion().getType();
         List<Record> records = new ArrayList<>(answer.records());
@@ -122,8 +122,8 @@ final class Questions {
         return authority.answer(names.get(), name, type, turn.getAndIncrement());
     }
 
-    /** Who has never seen the zone must not deny what is in it. */
-    private boolean isUnknowing() {
+    /** A server that has never loaded the zone's names must not claim that one does not exist. */
+    private boolean hasNoNames() {
         return names.get() == ZoneNames.NONE;
     }
 }
