@@ -70,8 +70,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent of one node: looks after the pods bound to it, tells the API about the node, and serves the kubelet API. Closing it
- * stops the agent and leaves all pods running.
+ * The kubelet of a virtual node. It runs the pods bound to the node, reports the node's status, and serves the kubelet
+ * API. Closing it leaves all pods running.
  */
 public final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -86,8 +86,8 @@ public final class Agent implements AutoCloseable {
     private Agent() {}
 
     /**
-     * Starts the agent; answers when containerd answers. The API may come later: until then, the pods of the agent before this one
-     * are looked after.
+     * Starts the agent and returns once containerd responds. Until the API server is available, the agent runs the pods
+     * that its predecessor saved.
      */
     public static Agent start(AgentConfig config) {
         return start(config, KubernetesApi.open(config.nodeName(), config.kubeconfig()), Clock.systemUTC());
@@ -221,7 +221,7 @@ public final class Agent implements AutoCloseable {
         return opened;
     }
 
-    /** Pods are connected when everything has been opened. */
+    /** The result may connect pods only after the datapath has been opened. */
     private PodNetwork network(NodeDns dns, IsolationGuard isolation) {
         return new PodNetwork() {
             @Override
@@ -277,7 +277,7 @@ public final class Agent implements AutoCloseable {
                 walls().failure());
     }
 
-    /** Port of the kubelet API, also when the configuration left the choice to the system. */
+    /** Returns the actual port of the kubelet API, even if the configuration says 0. */
     public int port() {
         return port;
     }
@@ -317,7 +317,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Stops the agent within seconds; pods go on. */
+    /** Stops the agent within seconds. Pods keep running. */
     @Override
     public void close() {
         parts.close();

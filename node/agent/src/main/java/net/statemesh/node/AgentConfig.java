@@ -13,23 +13,24 @@ import net.statemesh.node.network.ZoneRanges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configuration of one agent, a JSON document.
+ * The JSON configuration of one agent.
  *
- * @param zone name of the availability zone
- * @param kubeconfig of {@code system:node:<nodeName>}
- * @param containerdSocket unix socket of this node's containerd
- * @param address of this node in the zone's network
- * @param port of the kubelet API, normally 10250
- * @param podCidr range from which this node's pods get addresses, for example {@code 10.64.1.0/24}
- * @param stateDirectory where the agent keeps checkpoints, volumes and logs
- * @param certificate that the kubelet API presents, with its {@code key}
- * @param clientCa signs the certificate {@code CN=statemesh:api-server}, the only one that the kubelet API accepts
+ * @param zone the zone's name
+ * @param kubeconfig the credentials of {@code system:node:<nodeName>}
+ * @param containerdSocket the Unix socket of this node's containerd
+ * @param address this node's address in the zone's network
+ * @param port the kubelet API's port, normally 10250
+ * @param podCidr the range of this node's pods, for example {@code 10.64.1.0/24}
+ * @param stateDirectory holds checkpoints, volumes and logs
+ * @param certificate the kubelet API's server certificate for {@code key}
+ * @param clientCa signs {@code CN=statemesh:api-server}, the only client that the kubelet API accepts
  * @param cniConfDirectory where containerd looks for the network configuration
- * @param cgroupParent path below each cgroup hierarchy for the pods of this node
- * @param memoryBytes share of the machine's memory; null: all of it
- * @param cpuMillis share of the machine's CPU in thousandths of a core; null: all of it
- * @param labels further labels of the Node
- * @param registry host and port of the zone's own registry, whose images are private to their projects; empty if there is none
+ * @param cgroupParent the path of this node's pods below each cgroup hierarchy
+ * @param memoryBytes the node's share of the machine's memory, or null for all
+ * @param cpuMillis the node's share of the machine's CPU in millicores, or null for all
+ * @param labels additional labels of the Node
+ * @param registry the host and port of the zone's registry, whose images are private to their projects; empty if
+ *     there is none
  */
 public record AgentConfig(
         String nodeName,
@@ -84,7 +85,7 @@ public record AgentConfig(
         }
     }
 
-    /** For a zone without a registry of its own. */
+    /** Creates a configuration for a zone without a registry. */
     public AgentConfig(
             String nodeName,
             String zone,
@@ -132,7 +133,6 @@ public record AgentConfig(
         }
     }
 
-    /** Reads a configuration file. */
     public static AgentConfig read(Path file) {
         try {
             return new ObjectMapper().readValue(file.toFile(), AgentConfig.class);

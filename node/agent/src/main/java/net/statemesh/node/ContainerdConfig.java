@@ -4,19 +4,18 @@ package net.statemesh.node;
 import java.nio.file.Path;
 
 /**
- * Settings of one node's own containerd. Pure: {@link #render()} gives its {@code config.toml} (version 2).
+ * Renders the {@code config.toml} (version 2) of a node's containerd.
  *
- * @param root where images and snapshots lie
- * @param state where it keeps what does not survive a restart of the machine
- * @param socket where it listens
- * @param optDirectory its own {@code opt} folder, which containerd would otherwise share machine-wide
- * @param cniBinDirectory folder of the CNI plugins, which the agent writes
+ * @param root holds images and snapshots
+ * @param state holds data that does not survive a reboot
+ * @param optDirectory a private {@code opt} folder, which containerd would otherwise share across the machine
+ * @param cniBinDirectory where the agent writes the CNI plugins
  * @param cniConfDirectory where the agent writes the network configuration
- * @param sandboxImage reference of the pause image
- * @param registryConfigDirectory {@code certs.d} folder with one folder per registry, see {@link RegistryHosts}
- * @param mayRaiseOomScore whether this process has CAP_SYS_RESOURCE; without it containerd must not try to lower
+ * @param sandboxImage the pause image
+ * @param registryConfigDirectory the {@code certs.d} folder; see {@link RegistryHosts}
+ * @param mayRaiseOomScore whether this process has CAP_SYS_RESOURCE; without it containerd must not lower
  *     {@code oom_score_adj}
- * @param appArmor whether the kernel confines containers by AppArmor; containerd's default profile is used then
+ * @param appArmor whether containers get containerd's default AppArmor profile
  */
 public record ContainerdConfig(
         Path root,
@@ -30,7 +29,6 @@ public record ContainerdConfig(
         boolean mayRaiseOomScore,
         boolean appArmor) {
 
-    /** The whole {@code config.toml}. */
     public String render() {
         return """
                 version = 2

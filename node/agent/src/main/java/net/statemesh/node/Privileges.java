@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What this process may do, as {@code /proc/self/status} says. */
+/** Detects this process's capabilities and the machine's AppArmor support. */
 public final class Privileges {
     private static final int CAP_SYS_RESOURCE = 24;
     private static final String BOUNDING_SET = "CapBnd:";

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How containerd reaches the zone's registry, and authenticates to its token service with the node's certificate. Pure: {@link #render()} gives the
- * {@code hosts.toml} that belongs into {@link #directory(Path)}. Its one host is
- * the default {@code server} itself: were it named below {@code [host]}, containerd would try that server a second time after each failed
- * request, without the settings of the section, and report its refusal of unknown clients instead of the first answer. The section
- * stays, empty, because containerd 1.6 takes no file without it.
+ * Renders the {@code hosts.toml} with which containerd reaches the zone's registry, and authenticates to its token
+ * service with the node's certificate.
  *
- * @param registry host and port as in image references
+ * <p>The last replica is the default {@code server} and has no {@code [host]} entry. Otherwise containerd would retry
+ * it without these settings after each failure, and report that rejection instead of the first error. The
+ * {@code [host]} table stays even if it is empty, because containerd 1.6 requires it.
+ *
+ * @param registry the host and port, as in image references
  * @param ca signs the registry's certificate
- * @param certificate by which the node shows who it is, with its {@code key}
+ * @param certificate the node's client certificate for {@code key}
  */
 public record RegistryHosts(String registry, Path ca, Path certificate, Path key) {
 
-    /** Folder of this registry below {@code certs.d}. */
+    /** Returns this registry's folder below {@code certs.d}. */
     public Path directory(Path registryConfigDirectory) {
         return registryConfigDirectory.resolve(registry);
     }
 
-    /** The whole {@code hosts.toml}. */
     public String render() {
         return render(List.of(registry));
     }

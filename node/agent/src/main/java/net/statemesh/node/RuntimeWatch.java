@@ -17,52 +17,52 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the runtime when it rings, and every 10 s in case a ring was lost. An event comes before the runtime's own books show what
- * it tells about, on a busy machine by seconds, so a ring is followed by looks at ever longer distances: what the books show late is
- * seen after about twice that time.
+ * Lists the runtime's pods after each containerd event, and every 10 s in case an event was lost. On a busy machine, a
+ * listing can lag an event by seconds. Each event is therefore followed by listings with exponential backoff, which see
+ * a late change within about twice its delay.
  */
 final class RuntimeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RuntimeWatch.class);
     private static final Duration RELIST = Duration.ofSeconds(10);
-    /** Between looks, by their number since the last ring. */
-    static final Backoff DISTANCES = new Backoff(Duration.ofMillis(50), RELIST);
+    /** The delay between listings, by their number since the last event. */
+    static final Backoff RELIST_BACKOFF = new Backoff(Duration.ofMillis(50), RELIST);
 
     private static final Duration LISTEN_AGAIN = Duration.ofSeconds(1);
 
     private final ContainerRuntime runtime;
     private final Consumer<Map<String, PodGlance>> seen;
-    private final Semaphore bell = new Semaphore(0);
+    private final Semaphore eventSignal = new Semaphore(0);
     private final Daemon lister;
     private final Daemon listener;
-    private boolean away;
-    private int looks = 1;
+    private boolean unavailable;
+    private int listings = 1;
     private volatile boolean closed;
 
     RuntimeWatch(ContainerRuntime runtime, RuntimeEvents events, Consumer<Map<String, PodGlance>> seen) {
         this.runtime = runtime;
         this.seen = seen;
-        this.lister = Daemon.start("relist", Set.of(), this::look);
+        this.lister = Daemon.start("relist", Set.of(), this::relist);
         this.listener = Daemon.start("runtime-events", Set.of(), () -> listen(events));
     }
 
-    private Duration look() throws InterruptedException {
-        bell.drainPermits();
+    private Duration relist() throws InterruptedException {
+        eventSignal.drainPermits();
         try {
             seen.accept(runtime.list());
-            away = false;
+            unavailable = false;
         } catch (StateMeshException e) {
-            if (!away) {
-                LOG.warn("runtime=away cause=\"{}\"", e.sentence());
+            if (!unavailable) {
+                LOG.warn("runtime=unavailable cause=\"{}\"", e.sentence());
             }
-            away = true;
+            unavailable = true;
         }
-        boolean rung = bell.tryAcquire(DISTANCES.after(looks).toMillis(), TimeUnit.MILLISECONDS);
-        looks = rung ? 1 : looks + 1;
+        boolean signalled = eventSignal.tryAcquire(RELIST_BACKOFF.after(listings).toMillis(), TimeUnit.MILLISECONDS);
+        listings = signalled ? 1 : listings + 1;
         return Duration.ZERO;
     }
 
     private Duration listen(RuntimeEvents events) {
-        events.listen(bell::release, () -> closed);
+        events.listen(eventSignal::release, () -> closed);
         return LISTEN_AGAIN;
     }
 

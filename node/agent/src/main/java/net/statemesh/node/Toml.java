@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node;
 
-/** Strings as TOML writes them. */
+/** Quotes strings for TOML. */
 final class Toml {
     private Toml() {}
 
-    /** A basic string with everything escaped that must be. */
     static String text(Object value) {
         StringBuilder out = new StringBuilder("\"");
         value.toString().chars().forEach(c -> {

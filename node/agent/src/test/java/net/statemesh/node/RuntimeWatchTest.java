@@ -12,10 +12,10 @@ class RuntimeWatchTest {
     void whatTheBooksShowLateIsSeenAfterAboutTwiceThatTime() {
         Duration sinceRing = Duration.ZERO;
         for (int look = 1; sinceRing.compareTo(Duration.ofSeconds(5)) < 0; look++) {
-            Duration next = RuntimeWatch.DISTANCES.after(look);
+            Duration next = RuntimeWatch.RELIST_BACKOFF.after(look);
             assertThat(next).isLessThanOrEqualTo(sinceRing.plus(Duration.ofMillis(50)));
             sinceRing = sinceRing.plus(next);
         }
-        assertThat(RuntimeWatch.DISTANCES.after(1_000)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(RuntimeWatch.RELIST_BACKOFF.after(1_000)).isEqualTo(Duration.ofSeconds(10));
     }
 }

@@ -18,18 +18,18 @@ import net.statemesh.node.cri.wire.Mount;
 import net.statemesh.node.preflight.Kvm;
 import net.statemesh.node.state.PodPaths;
 
-/** What the runtime is asked to create as one container. */
+/** Builds the CRI configuration of a container. */
 public final class ContainerConfigs {
     private ContainerConfigs() {}
 
     /**
-     * One start of one container.
+     * The inputs for one start of a container.
      *
-     * @param attempt number of the start, from 0
-     * @param restartStep quick ends in a row before this start
-     * @param imageRef what the runtime calls the image
-     * @param image the image, when the runtime told about it
-     * @param mounts volumes and files that were laid out for this start
+     * @param attempt the number of the start, from 0
+     * @param restartStep the number of consecutive quick exits before this start
+     * @param imageRef the runtime's reference to the image
+     * @param image the image's details, if the runtime reported them
+     * @param mounts the volumes and files prepared for this start
      */
     public record Start(
             Container container,

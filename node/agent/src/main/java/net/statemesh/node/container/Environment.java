@@ -14,7 +14,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Environment variables of a container: those of Services first, then {@code envFrom}, then {@code env} in order, later ones win. */
+/**
+ * Builds a container's environment from Service variables, {@code envFrom} and {@code env}, in that order. Later values
+ * win.
+ */
 final class Environment {
     private Environment() {}
 
@@ -75,7 +78,7 @@ final class Environment {
         return value == null ? null : text(value);
     }
 
-    /** Data of a referred object; nothing when it is absent and may be. */
+    /** Returns a referenced object's data. A missing object is an error unless it is optional. */
     static Map<String, byte[]> required(
             String kind, String name, Boolean optional, Optional<Map<String, byte[]>> data) {
         if (data.isEmpty() && !Boolean.TRUE.equals(optional)) {

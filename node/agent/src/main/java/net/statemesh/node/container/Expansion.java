@@ -3,7 +3,10 @@ package net.statemesh.node.container;
 
 import java.util.Map;
 
-/** {@code $(NAME)} in commands, arguments and values: replaced when NAME is known, left as it is when not; {@code $$} is a dollar. */
+/**
+ * Expands {@code $(NAME)} in commands, arguments and values. Unknown names stay unchanged, and {@code $$} is a literal
+ * dollar sign.
+ */
 final class Expansion {
     private Expansion() {}
 

@@ -8,10 +8,10 @@ import net.statemesh.node.cri.wire.LinuxContainerSecurityContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom an image names to run as (OCI image configuration, {@code User}).
+ * The {@code User} of an OCI image configuration.
  *
- * @param name name or number; empty for root
- * @param group name or number; empty for the user's own
+ * @param name a name or number; empty for root
+ * @param group a name or number; empty for the user's primary group
  */
 public record ImageUser(String name, String group) {
     public static ImageUser of(Optional<ImageView> image) {
@@ -19,20 +19,20 @@ public record ImageUser(String name, String group) {
         return new ImageUser(parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
-    /** Empty when only the image's own files say which number a name has. */
+    /** Returns the UID, or empty if only the image's files can resolve the name. */
     Optional<Long> number() {
         return name.isEmpty()
                 ? Optional.of(0L)
                 : name.matches("\\d{1,10}") ? Optional.of(Long.valueOf(name)) : Optional.empty();
     }
 
-    /** {@code podGroup} takes the place of the image's group. */
+    /** Sets the user. A non-null {@code podGroup} overrides the image's group. */
     void apply(LinuxContainerSecurityContext.Builder builder, @Nullable Long podGroup) {
         if (name.isEmpty() && group.isEmpty() && podGroup == null) {
             return;
         }
         if (podGroup == null && !group.isEmpty()) {
-            // the runtime looks up both parts, and leaves the user's other groups out, as Docker does
+            // The runtime resolves both parts and omits supplementary groups, as Docker does.
             builder.setRunAsUsername((name.isEmpty() ? "0" : name) + ":" + group);
         } else if (number().isPresent()) {
             builder.setRunAsUser(Int64Value.newBuilder().setValue(number().get()));
@@ -41,7 +41,7 @@ public record ImageUser(String name, String group) {
         }
     }
 
-    /** What the runtime means when it cannot make a container because the image does not know its own user. */
+    /** Explains a runtime error that means that the image lacks its configured user or group. */
     public Optional<String> unknown(String runtimeWords) {
         boolean noUser = runtimeWords.contains("no users found") || runtimeWords.contains("etc/passwd: no such file");
         boolean noGroup = runtimeWords.contains("no groups found") || runtimeWords.contains("etc/group: no such file");
@@ -51,7 +51,7 @@ public record ImageUser(String name, String group) {
     }
 
     private static String sentence(String what, String name, String file) {
-        return "the image is to run as " + what + " '" + name + "', which its " + file
-                + " does not have. Add it there, or name a number";
+        return "the image is configured to run as " + what + " '" + name + "', which its " + file
+                + " does not have. Add it there, or use a numeric ID";
     }
 }

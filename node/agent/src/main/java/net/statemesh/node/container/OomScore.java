@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 import net.statemesh.api.Quantities;
 
-/** Who the kernel ends first when the node runs out of memory, by the rules of Kubernetes. */
+/** Computes a container's {@code oom_score_adj} by the rules of Kubernetes. */
 public final class OomScore {
     private static final long GUARANTEED = -997;
     private static final long MOST = 1_000;
@@ -14,7 +14,7 @@ public final class OomScore {
 
     private OomScore() {}
 
-    /** The more memory a container asked for beforehand, the safer it is. */
+    /** The more memory a container requests, the later the kernel kills it. */
     public static long of(boolean guaranteed, Container container, Map<String, Quantity> capacity) {
         if (guaranteed) {
             return GUARANTEED;

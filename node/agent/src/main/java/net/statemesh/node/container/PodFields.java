@@ -20,14 +20,14 @@ import net.statemesh.node.NodeErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fields of a pod that its containers may ask for (the downward API).
+ * Resolves the downward API fields of a pod.
  *
- * @param capacity what the node has, for containers without a limit
+ * @param capacity the node's capacity, used for containers without a limit
  */
 public record PodFields(Pod pod, String podIp, String hostIp, Map<String, Quantity> capacity) {
     private static final Pattern KEYED = Pattern.compile("metadata\\.(labels|annotations)\\['([^']+)'\\]");
 
-    /** Value of a {@code fieldRef}. */
+    /** Resolves a {@code fieldRef}. */
     public String field(String path) {
         Matcher keyed = KEYED.matcher(path);
         if (keyed.matches()) {
@@ -49,7 +49,10 @@ public record PodFields(Pod pod, String podIp, String hostIp, Map<String, Quanti
         };
     }
 
-    /** Value of a {@code resourceFieldRef}; without a limit, what the node has; without a request, the limit or nothing. */
+    /**
+     * Resolves a {@code resourceFieldRef}. A missing limit defaults to the node's capacity, and a missing request to
+     * the limit or 0.
+     */
     public String resource(ResourceFieldSelector selector, Container self) {
         Container container = selector.getContainerName() == null ? self : named(selector.getContainerName());
         String[] path = selector.getResource().split("\\.", 2);

@@ -3,7 +3,7 @@ package net.statemesh.node.container;
 
 import java.util.Locale;
 
-/** Text in quotation marks as Go's {@code %q} writes it, which is how programs read files of the downward API. */
+/** Quotes text like Go's {@code %q}, which is the format of downward API files. */
 final class Quoted {
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000b\\\"";
     private static final String LETTERS = "abfnrtv\\\"";
@@ -30,7 +30,7 @@ final class Quoted {
         }
     }
 
-    /** Letters, marks, numbers, punctuation, symbols and the ASCII space: {@code strconv.IsPrint}. */
+    /** Mirrors Go's {@code strconv.IsPrint}. */
     private static boolean isPrinted(int c) {
         return switch (Character.getType(c)) {
             case Character.CONTROL,

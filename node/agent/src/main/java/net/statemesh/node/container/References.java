@@ -5,15 +5,16 @@ import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a pod refers to: ConfigMaps, Secrets and Services of its namespace, and the tokens of its account. */
+/**
+ * Provides what a pod refers to: the ConfigMaps, Secrets and Services of its namespace, and its service account tokens.
+ */
 public interface References {
-    /** Data of a ConfigMap, binary data included; empty when there is none of this name. */
+    /** Returns a ConfigMap's text and binary data, if it exists. */
     Optional<Map<String, byte[]>> configMap(String name);
 
-    /** Data of a Secret; empty when there is none of this name. */
     Optional<Map<String, byte[]>> secret(String name);
 
-    /** Empty when none can be had. */
+    /** Returns empty if no token is available. */
     default Optional<String> token(ServiceAccountTokenProjection wanted) {
         return Optional.empty();
     }

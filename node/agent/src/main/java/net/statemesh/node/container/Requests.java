@@ -12,11 +12,11 @@ import java.util.function.BinaryOperator;
 import net.statemesh.api.Sidecars;
 import org.jspecify.annotations.Nullable;
 
-/** What a pod reserves of its node, by resource. */
+/** Computes the effective resource requests of a pod. */
 public final class Requests {
     private Requests() {}
 
-    /** The most that its containers ask for at one time, and its overhead. */
+    /** Returns the peak requests of the containers that run together, plus the pod's overhead. */
     public static Map<String, BigDecimal> of(PodSpec spec) {
         Map<String, BigDecimal> containers = Sidecars.mostAtOneTime(
                 spec,
@@ -27,7 +27,7 @@ public final class Requests {
         return joined(containers, amounts(spec.getOverhead()), BigDecimal::add);
     }
 
-    /** A limit counts where nothing is requested. */
+    /** A missing request defaults to the limit. */
     private static Map<String, BigDecimal> ofContainer(Container container) {
         ResourceRequirements resources = container.getResources();
         if (resources == null) {

@@ -14,7 +14,7 @@ import net.statemesh.api.Sidecars;
 import net.statemesh.node.cri.wire.LinuxContainerResources;
 import org.jspecify.annotations.Nullable;
 
-/** Requests and limits as the kernel knows them. */
+/** Converts requests and limits to cgroup settings. */
 public final class Resources {
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
@@ -22,19 +22,19 @@ public final class Resources {
     private static final long MIN_QUOTA_MICROS = 1_000;
     private static final long SHARES_PER_CPU = 1_024;
     private static final long MIN_SHARES = 2;
-    /** The kernel takes no more. */
+    /** The kernel's maximum. */
     private static final long MAX_SHARES = 262_144;
 
     private static final long MILLIS_PER_CPU = 1_000;
 
     private Resources() {}
 
-    /** {@code oomScoreAdj} is handed in because it depends on the class of the whole pod. */
+    /** The caller supplies {@code oomScoreAdj}, because it depends on the pod's QoS class. */
     static LinuxContainerResources of(Container container, long oomScoreAdj) {
         return linux(limitsOf(container), oomScoreAdj);
     }
 
-    /** What the containers may use that run at one time, and the pod's overhead. */
+    /** Returns the peak limits of the containers that run together, plus the pod's overhead. */
     public static Limits ofPod(PodSpec spec) {
         Limits most = Sidecars.mostAtOneTime(spec, Resources::limitsOf, Limits.ZERO, Limits::plus, Limits::max);
         Map<String, Quantity> overhead = spec.getOverhead() == null ? Map.of() : spec.getOverhead();
@@ -65,7 +65,7 @@ public final class Resources {
         return amount(container, name, ResourceRequirements::getRequests);
     }
 
-    /** Zero means none. */
+    /** A limit of zero counts as no limit. */
     static Optional<Quantity> limit(Container container, String name) {
         return amount(container, name, ResourceRequirements::getLimits)
                 .filter(limit -> limit.getNumericalAmount().signum() > 0);
@@ -77,15 +77,15 @@ public final class Resources {
     }
 
     /**
-     * What a container or a pod may use.
+     * The resources of a container or pod.
      *
-     * @param cpuLimitMillis empty when unlimited
-     * @param memory bytes; empty when unlimited
+     * @param cpuLimitMillis empty if unlimited
+     * @param memory in bytes; empty if unlimited
      */
     public record Limits(long cpuRequestMillis, Optional<Long> cpuLimitMillis, Optional<Long> memory) {
         static final Limits ZERO = new Limits(0, Optional.of(0L), Optional.of(0L));
 
-        /** Together unlimited as soon as one of them is. */
+        /** The sum is unlimited if either part is. */
         Limits plus(Limits other) {
             return new Limits(
                     cpuRequestMillis + other.cpuRequestMillis,
@@ -104,7 +104,7 @@ public final class Resources {
             return Math.clamp(cpuRequestMillis * SHARES_PER_CPU / MILLIS_PER_CPU, MIN_SHARES, MAX_SHARES);
         }
 
-        /** Microseconds per period of 100 ms. */
+        /** Returns the CPU quota per period of 100 ms. */
         public Optional<Long> cpuQuotaMicros() {
             return cpuLimitMillis.map(m -> Math.max(MIN_QUOTA_MICROS, m * CPU_PERIOD_MICROS / MILLIS_PER_CPU));
         }

@@ -20,19 +20,18 @@ import net.statemesh.node.cri.wire.PodSandboxMetadata;
 import net.statemesh.node.naming.PodNames;
 import org.jspecify.annotations.Nullable;
 
-/** What the runtime is asked to create as the sandbox of a pod. */
+/** Builds the CRI configuration of a pod's sandbox. */
 public final class SandboxConfigs {
-    /** What the kernel takes, sethostname(2). */
+    /** The kernel's limit; see sethostname(2). */
     private static final int MAX_HOST_NAME = 64;
 
     private SandboxConfigs() {}
 
     /**
-     * The sandbox of one attempt.
+     * Builds the configuration for one attempt.
      *
-     * @param cgroupParent cgroup of the pod, as a path below each hierarchy
-     * @param logDirectory folder for the logs of its containers
-     * @param resolver how the pod looks up names, unless it says itself
+     * @param cgroupParent the pod's cgroup, as a path below each hierarchy
+     * @param resolver the DNS configuration, which the pod's own settings can extend or replace
      */
     public static PodSandboxConfig of(
             Pod pod, int attempt, String cgroupParent, String logDirectory, Resolver resolver) {
@@ -63,7 +62,6 @@ public final class SandboxConfigs {
                 .build();
     }
 
-    /** What programs in the pod are told it is called. */
     private static String hostname(Pod pod) {
         String full = Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
                 ? PodNames.fullName(pod).orElse("")

@@ -20,7 +20,10 @@ import net.statemesh.node.cri.wire.NamespaceOption;
 import net.statemesh.node.cri.wire.SecurityProfile;
 import org.jspecify.annotations.Nullable;
 
-/** Who a container runs as and what it may do. The seccomp default of the runtime applies unless a pod says otherwise. */
+/**
+ * Builds a container's CRI security context. The runtime's default seccomp profile applies unless the pod selects
+ * {@code Unconfined}.
+ */
 final class SecurityContexts {
     private static final List<String> MASKED_PATHS = List.of(
             "/proc/asound",

@@ -8,21 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** {@code subPathExpr}: a {@code subPath} with variables of the container in it. */
+/** Expands {@code subPathExpr} with the container's environment variables. */
 public final class SubPathExpressions {
 
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\(([^)]*)\\)");
 
     private SubPathExpressions() {}
 
-    /** The part of its volume that a mount means; empty for the whole. Whether it stays within the volume is not checked here. */
+    /**
+     * Returns a mount's path within its volume, or an empty string for the whole volume. The caller must check that it
+     * stays inside.
+     */
     public static String subPath(VolumeMount mount, Container container, PodFields fields, References references) {
         String expression = Objects.requireNonNullElse(mount.getSubPathExpr(), "");
         if (expression.isEmpty()) {
             return Objects.requireNonNullElse(mount.getSubPath(), "");
         }
         Map<String, String> variables = Environment.of(container, fields, references);
-        // without this, pods that should each have a folder would share one
+        // Without this check, pods that should each have a folder would share one.
         List<String> missing = VARIABLE.matcher(expression)
                 .results()
                 .map(found -> found.group(1))

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** From a pod's specification to what the runtime is asked to create. Pure. */
+/** Converts a pod's spec to CRI sandbox and container configurations. */
 @NullMarked
 package net.statemesh.node.container;
 

@@ -12,45 +12,44 @@ import net.statemesh.node.cri.wire.PodSandboxConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the agent asks of a container runtime. Calls block, end within a deadline, and fail with a {@link
- * net.statemesh.api.error.StateMeshException} that carries the runtime's own words.
+ * The agent's interface to a container runtime. Calls block and have deadlines. Failures are a
+ * {@link net.statemesh.api.error.StateMeshException} with the runtime's message.
  */
 public interface ContainerRuntime {
-    /** Name and version, for example {@code containerd 1.6.20}. */
     RuntimeVersion version();
 
-    /** Why the runtime cannot take pods now, or empty when it can. */
+    /** Returns why the runtime cannot run pods, or empty if it is ready. */
     Optional<String> notReady();
 
-    /** All pods of the runtime at a glance, by pod uid. Cheap: two calls however many pods there are. */
+    /** Returns a summary of each pod by UID. It takes two calls, regardless of the number of pods. */
     Map<String, PodGlance> list();
 
-    /** One pod in full. */
+    /** Returns the full state of one pod. */
     PodView observe(String podUid);
 
-    /** Creates and starts a sandbox; answers its id. */
+    /** Creates and starts a sandbox, and returns its ID. */
     String runSandbox(PodSandboxConfig config);
 
-    /** How a sandbox hangs on the node's network; empty for one that uses the node's own. */
+    /** Returns a sandbox's veth pair, or empty if it has none. */
     Optional<SandboxLink> link(String sandboxId);
 
-    /** The same of all sandboxes that run, by pod uid. */
+    /** Returns the veth pairs of all ready sandboxes by pod UID. */
     Map<String, SandboxLink> links();
 
-    /** Ids of all sandboxes, whatever has become of them. */
+    /** Returns the IDs of all sandboxes, in any state. */
     Set<String> sandboxes();
 
-    /** Stops a sandbox and gives its address back; harmless when repeated. */
+    /** Stops a sandbox and releases its address. It is idempotent. */
     void stopSandbox(String sandboxId);
 
     void removeSandbox(String sandboxId);
 
-    /** Answers the id of the new container, which is not started yet. */
+    /** Creates a container without starting it, and returns its ID. */
     String createContainer(String sandboxId, ContainerConfig config, PodSandboxConfig sandbox);
 
     void startContainer(String containerId);
 
-    /** SIGTERM, then SIGKILL when {@code grace} is over; answers when the container has ended. */
+    /** Sends SIGTERM, then SIGKILL after {@code grace}, and returns when the container has exited. */
     void stopContainer(String containerId, Duration grace);
 
     /** Like {@link #stopContainer}, with this signal first. A runtime that cannot choose the signal sends the image's. */
@@ -65,41 +64,39 @@ public interface ContainerRuntime {
 
     ExecResult exec(String containerId, List<String> command, Duration timeout);
 
-    /** URL of the runtime's streaming server for one session; see the CRI {@code Exec} call. */
+    /** Returns the streaming server's URL for one session; see the CRI {@code Exec} call. */
     String execUrl(String containerId, List<String> command, Streams streams);
 
     String attachUrl(String containerId, Streams streams);
 
     String portForwardUrl(String sandboxId, List<Integer> ports);
 
-    /** The image when it is on this node. */
+    /** Returns the image if it is on this node. */
     Optional<ImageView> image(String reference);
 
-    /** Pulls and answers the reference to use for containers. */
+    /** Pulls an image and returns the reference that containers use. */
     String pull(String reference, @Nullable AuthConfig credentials, PodSandboxConfig sandbox);
 
     List<ImageView> images();
 
     void removeImage(String imageId);
 
-    /** Reference of the image that sandboxes are made of, when the runtime tells. */
+    /** Returns the pause image, if the runtime reports it. */
     Optional<String> sandboxImage();
 
-    /** References of the images that containers, running or not, are made of. */
+    /** Returns the image references of all containers, including stopped ones. */
     Set<String> imagesInUse();
 
-    /** By container id: bytes that the container wrote beside its image and volumes. */
+    /** Returns the size of each container's writable layer by container ID. */
     Map<String, Long> writableBytes();
 
     /** Mount points of the file systems that hold images. */
     List<String> imageFileSystems();
 
-    /** Which streams of an interactive session are wanted. */
+    /** The streams that an interactive session uses. */
     record Streams(boolean stdin, boolean stdout, boolean stderr, boolean tty) {}
 
-    /** What a command in a container left behind. */
     record ExecResult(int exitCode, String output) {}
 
-    /** Name and version of the runtime. */
     record RuntimeVersion(String name, String version) {}
 }

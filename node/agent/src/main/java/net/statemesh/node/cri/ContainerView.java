@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * One container as the runtime shows it.
+ * The runtime's status of one container.
  *
- * @param attempt 0 for the first container of this name, one more for each that followed
- * @param startedAt {@link Instant#EPOCH} while not started
- * @param finishedAt {@link Instant#EPOCH} while not ended
- * @param reason the runtime's one word for how it ended, for example {@code OOMKilled}
- * @param imageRef digest or id of the image in use
+ * @param attempt counts the containers with this name, from 0
+ * @param startedAt {@link Instant#EPOCH} until it starts
+ * @param finishedAt {@link Instant#EPOCH} until it exits
+ * @param reason the runtime's exit reason, for example {@code OOMKilled}
+ * @param imageRef the digest or ID of its image
  */
 public record ContainerView(
         String id,
@@ -30,7 +30,6 @@ public record ContainerView(
         String imageRef,
         Map<String, String> annotations) {
 
-    /** Where a container is in its life. */
     public enum State {
         CREATED,
         RUNNING,
@@ -64,7 +63,7 @@ public record ContainerView(
                 annotations);
     }
 
-    /** How long the process lived; zero when it never started. */
+    /** Returns how long the process ran, or zero unless it has started and exited. */
     public Duration lifetime() {
         return startedAt.equals(Instant.EPOCH) || finishedAt.isBefore(startedAt)
                 ? Duration.ZERO

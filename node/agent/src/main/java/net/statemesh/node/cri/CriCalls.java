@@ -11,13 +11,13 @@ import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 
-/** Deadlines of calls to the runtime, and what their failures are called. */
+/** Applies deadlines to CRI calls and converts their failures. */
 final class CriCalls {
-    /** Calls that only read or flip state. */
+    /** For calls that only read or set state. */
     static final Duration LIGHT = Duration.ofSeconds(15);
-    /** Calls that start processes or set up networks. */
+    /** For calls that start processes or set up networks. */
     static final Duration HEAVY = Duration.ofMinutes(2);
-    /** Pulling an image over a slow line. */
+    /** Long enough to pull an image over a slow connection. */
     static final Duration PULL = Duration.ofMinutes(15);
 
     private CriCalls() {}
@@ -30,7 +30,6 @@ final class CriCalls {
         }
     }
 
-    /** True for a failure that says the thing asked for does not exist. */
     static boolean isNotFound(StateMeshException failure) {
         return failure.getCause() instanceof StatusRuntimeException status
                 && status.getStatus().getCode() == Status.Code.NOT_FOUND;

@@ -25,7 +25,7 @@ public final class CriChannel implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Does not connect yet: the first call does, and later calls connect again after containerd was restarted. */
+    /** Creates the channel, which connects on the first call and reconnects after the server restarts. */
     public static CriChannel open(Path socket) {
         Executor callbacks = command -> Thread.ofVirtual().name("cri-callback").start(command);
         EventLoopGroup eventLoop = new MultiThreadIoEventLoopGroup(
@@ -45,7 +45,7 @@ public final class CriChannel implements AutoCloseable {
         return channel;
     }
 
-    /** Connects at once instead of waiting for the back-off to end. */
+    /** Skips the current reconnection backoff. */
     public void connectNow() {
         channel.resetConnectBackoff();
     }

@@ -57,11 +57,11 @@ import org.jspecify.annotations.Nullable;
 /** {@link ContainerRuntime} over CRI v1. */
 public final class CriRuntime implements ContainerRuntime {
     private static final int MAX_EXEC_OUTPUT_BYTES = 64 << 10;
-    /** Beyond it a probe or hook fails: what one container prints must not be what the whole node's agent dies of. */
-    private static final int MAX_EXEC_ANSWER_BYTES = 1 << 20;
+    /** Larger output fails the probe or hook, so that one container cannot exhaust the agent's memory. */
+    private static final int MAX_EXEC_RESPONSE_BYTES = 1 << 20;
 
     private static final int MAX_EXECS_AT_ONCE = 16;
-    /** What a call may take beyond the time that it gives to the container itself. */
+    /** Added to a command's timeout to give the call's deadline. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private final RuntimeServiceBlockingStub runtime;
@@ -78,8 +78,8 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public RuntimeVersion version() {
-        VersionResponse answer = call("version", runtime, LIGHT, s -> s.version(VersionRequest.getDefaultInstance()));
-        return new RuntimeVersion(answer.getRuntimeName(), answer.getRuntimeVersion());
+        VersionResponse response = call("version", runtime, LIGHT, s -> s.version(VersionRequest.getDefaultInstance()));
+        return new RuntimeVersion(response.getRuntimeName(), response.getRuntimeVersion());
     }
 
     @Override
@@ -166,7 +166,7 @@ public final class CriRuntime implements ContainerRuntime {
                 .collect(Collectors.toSet());
     }
 
-    /** The ready sandboxes of the pods that have a label. */
+    /** Returns the ready sandboxes that have this label. */
     public List<PodSandbox> readySandboxesWith(String label) {
         return sandboxes(PodSandboxFilter.getDefaultInstance()).stream()
                 .filter(sandbox -> sandbox.getState() == PodSandboxState.SANDBOX_READY && sandbox.containsLabels(label))
@@ -244,20 +244,20 @@ public final class CriRuntime implements ContainerRuntime {
                 .addAllCmd(command)
                 .setTimeout(Math.max(1, timeout.toSeconds()))
                 .build();
-        ExecSyncResponse answer;
+        ExecSyncResponse response;
         execs.acquireUninterruptibly();
         try {
-            answer = call(
+            response = call(
                     "run a command",
                     runtime,
                     timeout.plus(MARGIN),
-                    s -> s.withMaxInboundMessageSize(MAX_EXEC_ANSWER_BYTES).execSync(request));
+                    s -> s.withMaxInboundMessageSize(MAX_EXEC_RESPONSE_BYTES).execSync(request));
         } finally {
             execs.release();
         }
-        var output = answer.getStdout().concat(answer.getStderr());
+        var output = response.getStdout().concat(response.getStderr());
         return new ExecResult(
-                answer.getExitCode(),
+                response.getExitCode(),
                 output.substring(0, Math.min(output.size(), MAX_EXEC_OUTPUT_BYTES))
                         .toString(StandardCharsets.UTF_8));
     }
@@ -365,10 +365,10 @@ public final class CriRuntime implements ContainerRuntime {
                 .getContainersList();
     }
 
-    /** What was removed between a listing and the question about it is simply not there. */
-    private static <T> Optional<T> present(Supplier<T> question) {
+    /** Returns empty for an object that was removed after it was listed. */
+    private static <T> Optional<T> present(Supplier<T> lookup) {
         try {
-            return Optional.of(question.get());
+            return Optional.of(lookup.get());
         } catch (StateMeshException e) {
             if (CriCalls.isNotFound(e)) {
                 return Optional.empty();

@@ -20,9 +20,9 @@ import net.statemesh.node.cri.wire.PodSandboxState;
 import net.statemesh.node.cri.wire.PodSandboxStatus;
 import net.statemesh.node.cri.wire.RuntimeStatus;
 
-/** Turns wire messages into views. */
+/** Converts CRI messages to the agent's view records. */
 final class CriViews {
-    /** As the plugin {@code bridge} names them. */
+    /** The prefix of the node's end of a veth pair. */
     private static final String OUTER_END = "veth";
 
     private static final String INNER_END = "eth0";
@@ -30,12 +30,12 @@ final class CriViews {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /** Those that CRI requires. Others inform: containerd has one that is false while it uses anything deprecated. */
+    /** The conditions that CRI requires. Others are informational, such as containerd's deprecation warning. */
     private static final Set<String> NEEDED_CONDITIONS = Set.of("RuntimeReady", "NetworkReady");
 
     private CriViews() {}
 
-    /** What keeps a runtime from running pods. */
+    /** Returns the first required condition that is false. */
     static Optional<String> complaint(RuntimeStatus status) {
         return status.getConditionsList().stream()
                 .filter(condition -> NEEDED_CONDITIONS.contains(condition.getType()) && !condition.getStatus())
@@ -75,7 +75,7 @@ final class CriViews {
                 Map.copyOf(status.getAnnotationsMap()));
     }
 
-    /** Without the group of the image's user, which listings do not have. */
+    /** Listings do not include the group of the image's user. */
     static ImageView image(Image image) {
         return image(image, image.hasUid() ? String.valueOf(image.getUid().getValue()) : image.getUsername());
     }
@@ -119,7 +119,7 @@ final class CriViews {
         return nanos <= 0 ? Instant.EPOCH : Instant.ofEpochSecond(nanos / NANOS_PER_SECOND, nanos % NANOS_PER_SECOND);
     }
 
-    /** What containerd keeps of the network plugin's answer: both ends of the pod's link, of which its own is in a namespace. */
+    /** Reads the veth pair from the CNI result that containerd stores. Only the pod's end has a namespace. */
     static Optional<SandboxLink> link(PodSandboxStatus status, Map<String, String> info) {
         JsonNode interfaces = json(info.getOrDefault("info", "{}")).at("/cniResult/Interfaces");
         String address = status.getNetwork().getIp();
@@ -135,7 +135,7 @@ final class CriViews {
                 .filter(link -> !address.isEmpty() && !link.mac().isEmpty());
     }
 
-    /** What the runtime tells beside the interface's own fields; nothing when it cannot be read. */
+    /** Parses the runtime's verbose information. Invalid JSON yields an empty object. */
     static JsonNode json(String text) {
         try {
             return JSON.readTree(text);

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * An image on this node.
  *
- * @param user of the image's configuration, {@code USER[:GROUP]}, both names or numbers; empty when it has none
- * @param volumes paths that the image declares with {@code VOLUME}; empty in a listing of all images
+ * @param user the configured {@code USER[:GROUP]}, as names or numbers; empty if there is none
+ * @param volumes the paths that the image declares with {@code VOLUME}; empty in a listing of all images
  */
 public record ImageView(
         String id,
@@ -22,7 +22,6 @@ public record ImageView(
         this(id, tags, digests, sizeBytes, user, pinned, List.of());
     }
 
-    /** The same image with another default user. */
     public ImageView withUser(String other) {
         return new ImageView(id, tags, digests, sizeBytes, other, pinned, volumes);
     }

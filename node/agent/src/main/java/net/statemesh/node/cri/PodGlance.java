@@ -2,8 +2,8 @@
 package net.statemesh.node.cri;
 
 /**
- * One pod in a listing: enough to see whether something about it changed.
+ * A summary of one pod, for detecting changes.
  *
- * @param fingerprint differs when a sandbox or container appeared, vanished or changed its state
+ * @param fingerprint changes when a sandbox or container is created, is removed or changes state
  */
 public record PodGlance(String podUid, String namespace, String name, String fingerprint) {}

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One pod as the runtime shows it.
+ * The runtime's state of one pod.
  *
  * @param sandboxes newest first
  * @param containers newest attempt first
  */
 public record PodView(List<SandboxView> sandboxes, List<ContainerView> containers) {
-    /** A pod of which the runtime knows nothing. */
+    /** A pod without sandboxes or containers. */
     public static final PodView NOTHING = new PodView(List.of(), List.of());
 
     public PodView {
@@ -24,17 +24,16 @@ public record PodView(List<SandboxView> sandboxes, List<ContainerView> container
                 .toList();
     }
 
-    /** The newest sandbox. */
+    /** Returns the newest sandbox. */
     public Optional<SandboxView> sandbox() {
         return sandboxes.stream().findFirst();
     }
 
-    /** All containers of this name, newest attempt first. */
+    /** Returns the containers with this name, newest attempt first. */
     public List<ContainerView> named(String name) {
         return containers.stream().filter(c -> c.name().equals(name)).toList();
     }
 
-    /** The newest container of this name. */
     public Optional<ContainerView> newest(String name) {
         return named(name).stream().findFirst();
     }

@@ -12,8 +12,8 @@ import net.statemesh.node.cri.wire.EventsGrpc;
 import net.statemesh.node.cri.wire.SubscribeRequest;
 
 /**
- * containerd's event stream as an alarm bell: tells that some task of ours started or ended. Nothing is read from an event, so a
- * lost one costs no more than the wait for the next slow listing.
+ * Signals when a containerd task starts, exits or runs out of memory. The events' contents are ignored, so a lost event
+ * only delays detection until the next periodic listing.
  */
 public final class RuntimeEvents {
     private static final Metadata.Key<String> NAMESPACE =
@@ -30,10 +30,10 @@ public final class RuntimeEvents {
     }
 
     /**
-     * Blocks while the stream lasts and rings the bell for each event; answers when the stream broke or the thread was
+     * Runs {@code onEvent} for each event and when the stream fails. It blocks until the stream ends or the thread is
      * interrupted.
      */
-    public void listen(Runnable bell, BooleanSupplier closed) {
+    public void listen(Runnable onEvent, BooleanSupplier closed) {
         Context.CancellableContext context = Context.current().withCancellation();
         try {
             context.run(() -> {
@@ -41,11 +41,11 @@ public final class RuntimeEvents {
                         SubscribeRequest.newBuilder().addFilters(FILTER).build());
                 while (!closed.getAsBoolean() && stream.hasNext()) {
                     stream.next();
-                    bell.run();
+                    onEvent.run();
                 }
             });
         } catch (StatusRuntimeException e) {
-            bell.run();
+            onEvent.run();
         } finally {
             context.cancel(null);
         }

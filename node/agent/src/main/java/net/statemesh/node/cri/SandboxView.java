@@ -4,8 +4,8 @@ package net.statemesh.node.cri;
 import java.time.Instant;
 
 /**
- * One sandbox as the runtime shows it.
+ * The runtime's status of one sandbox.
  *
- * @param ip address of the pod; empty while it has none
+ * @param ip the pod's address, or empty while it has none
  */
 public record SandboxView(String id, int attempt, boolean ready, Instant createdAt, String ip) {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The container runtime: CRI v1 and containerd's events over its unix socket. */
+/** The container runtime client: CRI v1 and containerd's events over a Unix socket. */
 @NullMarked
 package net.statemesh.node.cri;
 

@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Time since the machine started, which goes on while it sleeps (CLOCK_BOOTTIME, as /proc/uptime tells it), to 10 ms. */
+/** Reads CLOCK_BOOTTIME from /proc/uptime, with a resolution of 10 ms. This clock continues during suspend. */
 final class BootClock implements AutoCloseable {
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final int MAX_LENGTH = 64;
@@ -35,7 +35,7 @@ final class BootClock implements AutoCloseable {
         }
     }
 
-    /** Reads {@code 12345.67 ...}: seconds with two decimals. */
+    /** Parses seconds with two decimals, as in {@code 12345.67 ...}. */
     static long parse(String uptime) {
         String hundredths = uptime.substring(0, uptime.indexOf(' ')).replace(".", "");
         return Long.parseLong(hundredths) * MILLIS_PER_HUNDREDTH;

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import net.statemesh.node.state.PrivateFiles;
 
-/** Gives every start of the agent a higher number, also when its folder was lost, as long as the clock did not go back too. */
+/**
+ * Gives each start of the agent a higher incarnation number. If the state file is lost, this still holds unless the
+ * wall clock has also gone back.
+ */
 final class Incarnations {
     private final Path file;
 

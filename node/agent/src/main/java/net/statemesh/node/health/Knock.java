@@ -6,11 +6,14 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** Asks a machine for a TCP connection. */
+/** Probes a machine with a TCP connection. */
 final class Knock {
     private Knock() {}
 
-    /** Whether anybody is there: a refusal is an answer too. An IOException means that nobody answered in time, or that there is no way. */
+    /**
+     * Returns true if the machine accepts or refuses the connection. A timeout or a missing route throws an
+     * IOException.
+     */
     static boolean isAnswered(InetSocketAddress address, int timeoutMillis) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(address, timeoutMillis);

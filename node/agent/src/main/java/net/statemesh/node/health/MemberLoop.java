@@ -23,13 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A {@link Member} and its socket; it waits for its first document. */
+/**
+ * Runs a {@link Member} on a UDP socket, starting when the first {@link HealthDocument} arrives. Only the loop's thread
+ * touches the member. Machine probes run on virtual threads and post their results to it.
+ */
 public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
     private static final int BATCH = 64;
     private static final int MAX_KNOCKS = 64;
     private static final int KNOCK_MILLIS = Timing.PING_PATIENCE_MILLIS - Timing.PING_MILLIS;
-    /** Some seconds of what watched peers and the master send. */
+    /** Holds several seconds of messages from peers and the master. */
     private static final int SOCKET_BUFFER_BYTES = 256 << 10;
 
     private record Correspondent(InetSocketAddress address, DatagramKey key) {}
@@ -46,17 +49,17 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
     private @Nullable Member member;
 
     /**
-     * Starts at once.
+     * Starts the loop.
      *
-     * @param listen where others reach this node
-     * @param stateDirectory for what must outlive the agent
-     * @param wallMillis Unix time
+     * @param listen the address at which peers reach this node
+     * @param stateDirectory holds the incarnation number
+     * @param wallMillis the current Unix time
      */
     public MemberLoop(String nodeName, InetSocketAddress listen, Path stateDirectory, long wallMillis) {
         this(nodeName, listen, stateDirectory, wallMillis, _ -> {});
     }
 
-    /** The same; {@code lease} is told when the node gets its lease and when it loses it, and must return at once. */
+    /** Starts the loop. {@code lease} is called when the lease is acquired or lost, and must not block. */
     public MemberLoop(
             String nodeName, InetSocketAddress listen, Path stateDirectory, long wallMillis, Consumer<Boolean> lease) {
         this.lease = lease;
@@ -68,7 +71,7 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
         loop.start();
     }
 
-    /** The node's document as the API has it now. */
+    /** Applies the node's latest health configuration. */
     public void follow(HealthDocument document) {
         Map<Integer, Correspondent> known = new HashMap<>();
         known.put(Envelope.MASTER, correspondent(document.master()));
@@ -149,7 +152,10 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
         }
     }
 
-    /** The machine's kernel answers without its agent; networks that drop echo requests let others reach the kubelet's port. */
+    /**
+     * Probes the machine's kernel, which responds without the agent. TCP to the kubelet port covers networks that drop
+     * ICMP echo.
+     */
     private void knock(MemberOutput.Knock knock) {
         Correspondent target = correspondents.get(knock.target());
         if (target != null) {
@@ -169,7 +175,7 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
                     loop.ask(() -> answered(knock));
                 }
             } catch (Exception e) {
-                LOG.debug("node={} knock at node {}: {}", nodeName, knock.target(), e.toString());
+                LOG.debug("node={} machine probe of node {} failed: {}", nodeName, knock.target(), e.toString());
             } finally {
                 knocks.release();
             }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The node's side of the health protocol: heartbeats, watching others, probing them when the master asks. */
+/** Runs the node's side of the health protocol on real sockets and clocks. */
 @NullMarked
 package net.statemesh.node.health;
 

@@ -26,15 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tidies up now and then: rotates logs often, looks for unused images and folders of pods that are gone seldom, and holds pods to the
- * disk that they may take.
+ * Runs periodic cleanup: log rotation, removal of unused images and orphaned pod folders, and enforcement of ephemeral
+ * storage limits.
  */
 public final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
-    /** Short, because a log that grows fast is only bounded as often as somebody looks. */
+    /** Short, because a log can grow without limit between two checks. */
     private static final Duration ROUND = Duration.ofSeconds(2);
 
-    private static final int SELDOM = 150;
+    private static final int ROUNDS_PER_COLLECTION = 150;
 
     private final PodWorkers pods;
     private final PodPaths paths;
@@ -59,14 +59,14 @@ public final class Housekeeping implements AutoCloseable {
 
     private Duration tidyUp() {
         attempt("log rotation", this::rotateLogs);
-        if (++round % SELDOM == 0) {
+        if (++round % ROUNDS_PER_COLLECTION == 0) {
             attempt("image collection", images::collect);
             attempt("folder collection", this::removeForgotten);
         }
         return ROUND;
     }
 
-    /** What fails keeps nothing else from being tidied up. */
+    /** Logs a failure, so that the other tasks still run. */
     private static void attempt(String what, Runnable work) {
         try {
             work.run();
@@ -88,12 +88,12 @@ public final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Folders of pods that nobody knows any more, left by a crash between two steps of a removal. */
+    /** Removes the folders of unknown pods, which a crash during a removal can leave behind. */
     private void removeForgotten() {
         if (!pods.isListed()) {
             return;
         }
-        // folders first: a pod gets its worker before its folders
+        // List the folders first, because a pod's worker exists before its folders do.
         List<Path> podFolders = folders(paths.pods());
         List<Path> logFolders = folders(paths.logs());
         Set<String> known =

@@ -25,22 +25,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the files of mounted ConfigMaps, Secrets, tokens and pod fields to what the API says, round by round. Each object is followed once and
- * read once after a change, however many pods mount it.
+ * Keeps mounted ConfigMaps, Secrets, tokens and downward API files up to date. Each object has one watch and is read
+ * once per change, however many pods mount it.
  */
 final class MountedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MountedFiles.class);
-    /** Files of further objects change when a container starts. */
+    /** The files of further objects are updated only when a container starts. */
     private static final int MAX_FOLLOWED = 1_000;
 
     private final Volumes volumes;
     private final Source source;
     private final Map<MountedObject, Following> followed = new HashMap<>();
     private final Set<MountedObject> changed = ConcurrentHashMap.newKeySet();
-    /** By pod uid, what its volumes were last brought to. */
+    /** The values last written to each pod's volumes, by pod UID. */
     private final Map<String, Changeable> shown = new HashMap<>();
 
-    /** Uids of pods whose files may be old. */
+    /** The UIDs of pods whose files may be stale. */
     private final Set<String> due = new HashSet<>();
 
     MountedFiles(Volumes volumes, Source source) {
@@ -48,21 +48,20 @@ final class MountedFiles {
         this.source = source;
     }
 
-    /** Where objects come from. */
     interface Source {
-        /** Tells {@code changed} from any thread when the object appears, changes or goes. */
+        /** Runs {@code changed}, on any thread, when the object appears, changes or is deleted. */
         Following follow(MountedObject object, Runnable changed);
 
-        /** Empty when there is no such object; fails while the API is away. */
+        /** Returns empty if the object does not exist. Throws while the API server is unavailable. */
         Optional<Map<String, byte[]>> read(MountedObject object);
 
-        /** The same one until it is time for the next; empty when none can be had. */
+        /** Returns the same token until it is due for renewal, or empty if none is available. */
         default Optional<String> token(Pod pod, ServiceAccountTokenProjection wanted) {
             return Optional.empty();
         }
     }
 
-    /** What volumes may show of a pod and can change while it runs. */
+    /** The pod's own data that volumes can expose and that can change while it runs. */
     private record Changeable(
             Map<String, String> labels, Map<String, String> annotations, List<Optional<String>> tokens) {
 
@@ -77,7 +76,7 @@ final class MountedFiles {
         }
     }
 
-    /** {@code pods} are all that run. Fails with what the source throws; what is not done by then is done in the next round. */
+    /** Updates the files, given all running pods. If the source throws, the next round completes the work. */
     void round(List<PodFields> pods) {
         Map<String, PodFields> mounting = pods.stream()
                 .filter(fields -> !fields.pod().getSpec().getVolumes().isEmpty())

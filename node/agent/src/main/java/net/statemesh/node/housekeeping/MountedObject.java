@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A ConfigMap or Secret that a pod has in a volume. */
+/** A ConfigMap or Secret that a pod mounts. */
 record MountedObject(Kind kind, String namespace, String name) {
     enum Kind {
         CONFIG_MAP("ConfigMap"),
@@ -19,13 +19,13 @@ record MountedObject(Kind kind, String namespace, String name) {
             this.word = word;
         }
 
-        /** As the API has it. */
+        /** Returns the kind's name in the API. */
         String word() {
             return word;
         }
     }
 
-    /** All that the volumes of a pod show. */
+    /** Returns all objects that the pod's volumes refer to. */
     static Set<MountedObject> of(Pod pod) {
         Set<MountedObject> found = new HashSet<>();
         pod.getSpec().getVolumes().forEach(volume -> {

@@ -4,11 +4,11 @@ package net.statemesh.node.housekeeping;
 import io.fabric8.kubernetes.api.model.Pod;
 import net.statemesh.api.StatusConditions;
 
-/** Where a pod is in its life. */
+/** Tests a pod's lifecycle state. */
 final class PodPhases {
     private PodPhases() {}
 
-    /** Neither ended nor about to. */
+    /** Returns whether the pod is neither finished nor being deleted. */
     static boolean mayRun(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null && !StatusConditions.isFinished(pod);
     }

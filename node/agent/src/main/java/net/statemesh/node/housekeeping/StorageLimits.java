@@ -14,8 +14,8 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.Sidecars;
 
 /**
- * Whether a pod keeps to what it may take of the node's disk: {@code sizeLimit} of its emptyDirs and {@code limits.ephemeral-storage}
- * of its containers (Kubernetes, Local ephemeral storage). Pure. The sentences are those of kubelets, which programs look for.
+ * Checks a pod's disk usage against the {@code sizeLimit} of its emptyDirs and the {@code limits.ephemeral-storage} of
+ * its containers (Kubernetes, Local ephemeral storage). The messages match the kubelet's, because tools parse them.
  */
 final class StorageLimits {
     static final String RESOURCE = "ephemeral-storage";
@@ -23,10 +23,10 @@ final class StorageLimits {
     private StorageLimits() {}
 
     /**
-     * What a pod has on disk, in bytes.
+     * A pod's disk usage in bytes.
      *
-     * @param volumes by name
-     * @param containers writable layer and logs, by name of the container
+     * @param volumes by volume name
+     * @param containers the writable layer and logs, by container name
      */
     record Use(Map<String, Long> volumes, Map<String, Long> containers) {
         private long total() {
@@ -37,14 +37,13 @@ final class StorageLimits {
         }
     }
 
-    /** Whether the pod has any such limit. */
     static boolean has(Pod pod) {
         return limitOfPod(pod).isPresent()
                 || pod.getSpec().getVolumes().stream()
                         .anyMatch(volume -> limit(volume).isPresent());
     }
 
-    /** Why the pod has to go, or empty. */
+    /** Returns the eviction message if a limit is exceeded. */
     static Optional<String> exceeded(Pod pod, Use use) {
         return Stream.of(volumes(pod, use), together(pod, use), containers(pod, use))
                 .flatMap(Optional::stream)
@@ -86,7 +85,7 @@ final class StorageLimits {
                         + limit(container).orElseThrow() + "\". ");
     }
 
-    /** Of the containers that run at one time and have a limit; empty when none has one. */
+    /** Returns the peak sum of the limits of containers that run together, or empty if none has one. */
     private static Optional<Long> limitOfPod(Pod pod) {
         PodSpec spec = pod.getSpec();
         boolean any = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())

@@ -21,10 +21,10 @@ import net.statemesh.node.pod.PodWorkers;
 import net.statemesh.node.process.DiskUse;
 import net.statemesh.node.state.PodPaths;
 
-/** Evicts pods that take more of the node's disk than they may. Only pods with such a limit are measured. */
+/** Evicts pods that exceed their ephemeral storage limits. Only pods with such a limit are measured. */
 final class StorageWatch implements AutoCloseable {
     private static final Duration ROUND = Duration.ofSeconds(10);
-    /** Of the time between two rounds, at most one part in so many goes into measuring, however many files there are. */
+    /** The pause between rounds is at least this multiple of the measuring time. */
     private static final int SHARE = 20;
 
     private final PodWorkers pods;

@@ -16,7 +16,7 @@ import net.statemesh.node.kube.NodeApi.Following;
 import net.statemesh.node.pod.NodeServices;
 import net.statemesh.node.pod.PodWorkers;
 
-/** Lets mounted volumes follow their objects while pods run, within about a second. */
+/** Propagates changes of mounted objects to running pods within about a second. */
 public final class VolumeUpdates implements AutoCloseable {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -45,7 +45,10 @@ public final class VolumeUpdates implements AutoCloseable {
         return new PodFields(pod, ip, node.hostIp(), node.capacity());
     }
 
-    /** Objects of the API. What is read is remembered: while the API is away, containers start with nothing older than that. */
+    /**
+     * Reads objects from the API and caches them, so that containers that start during an API outage get data at least
+     * as recent.
+     */
     private record ApiObjects(NodeServices node) implements MountedFiles.Source {
         @Override
         public Following follow(MountedObject object, Runnable changed) {

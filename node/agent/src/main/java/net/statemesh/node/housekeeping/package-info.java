@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What goes on beside the pods' workers: volumes follow their objects, logs are rotated, images and folders go, pods keep to their disk. */
+/** Background tasks: volume updates, log rotation, garbage collection and ephemeral storage limits. */
 @NullMarked
 package net.statemesh.node.housekeeping;
 

@@ -11,20 +11,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.node.cri.ImageView;
 
-/** Which images make room when the disk fills up: unused ones, those not used for longest first. Pure. */
+/** Selects unused images to remove when the disk fills up, least recently used first. */
 final class ImageCollection {
     static final double COLLECT_ABOVE = 0.85;
     static final double COLLECT_DOWN_TO = 0.80;
-    /** An image that was just pulled is about to be used. */
+    /** Protects an image that was just pulled and is about to be used. */
     static final Duration LEAST_AGE = Duration.ofMinutes(2);
 
     private ImageCollection() {}
 
     /**
-     * What is known about the images of a node.
+     * The images of a node.
      *
-     * @param inUse references and ids of images in use, the sandbox image among them
-     * @param lastUsed by image id: when it was last seen in use, or first seen at all
+     * @param inUse the references and IDs of images in use, including the sandbox image
+     * @param lastUsed by image ID, when it was last seen in use, or else first seen
      */
     record Inventory(List<ImageView> images, Set<String> inUse, Map<String, Instant> lastUsed) {
         boolean isUsed(ImageView image) {
@@ -35,7 +35,6 @@ final class ImageCollection {
         }
     }
 
-    /** Images to remove, given how full the disk is. */
     static List<ImageView> toRemove(Inventory inventory, long diskBytes, long usedBytes, Instant now) {
         if (diskBytes <= 0 || usedBytes <= COLLECT_ABOVE * diskBytes) {
             return List.of();

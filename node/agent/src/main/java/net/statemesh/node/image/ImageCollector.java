@@ -31,7 +31,6 @@ public final class ImageCollector {
         this.clock = clock;
     }
 
-    /** One round. */
     public void collect() {
         Instant now = clock.instant();
         Set<String> inUse = new HashSet<>(runtime.imagesInUse());

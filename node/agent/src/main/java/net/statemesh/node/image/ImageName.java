@@ -2,10 +2,10 @@
 package net.statemesh.node.image;
 
 /**
- * Where an image lies.
+ * The repository of an image reference.
  *
- * @param registry host and port
- * @param path within the registry, without tag and digest
+ * @param registry the host and port
+ * @param path the path within the registry, without tag or digest
  */
 record ImageName(String registry, String path) {
     static final String DEFAULT_REGISTRY = "docker.io";

@@ -28,18 +28,18 @@ public final class ImagePull {
     private final ContainerRuntime runtime;
     private final ImageOwnership ownership;
 
-    /** For a node of a zone that has no registry of its own. */
+    /** Creates a puller for a zone without a registry. */
     public ImagePull(ContainerRuntime runtime) {
         this(runtime, "");
     }
 
-    /** @param zoneRegistry host and port, as image names have them */
+    /** {@code zoneRegistry} is the host and port as they appear in image names. */
     public ImagePull(ContainerRuntime runtime, String zoneRegistry) {
         this.runtime = runtime;
         this.ownership = new ImageOwnership(zoneRegistry);
     }
 
-    /** The image is absent and the pull policy forbids to fetch it. */
+    /** The image is absent and the pull policy is {@code Never}. */
     public static final class NeverPulled extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -49,9 +49,9 @@ public final class ImagePull {
     }
 
     /**
-     * Answers the reference that containers use.
+     * Pulls the image if necessary, and returns the reference that containers use.
      *
-     * @param pulling told before a pull begins
+     * @param pulling called before a pull begins
      */
     public String ensure(
             Pod pod, Container container, PodSandboxConfig sandbox, References references, Consumer<String> pulling)
@@ -115,7 +115,7 @@ public final class ImagePull {
                 .anyMatch(used -> used.equals(image.id()) || image.digests().contains(used));
     }
 
-    /** Each of the credentials is tried; without any, the registry is asked as nobody. */
+    /** Tries each credential in turn. A null entry means an anonymous pull. */
     private String pull(String image, List<@Nullable AuthConfig> credentials, PodSandboxConfig sandbox) {
         StateMeshException last = null;
         for (AuthConfig each : credentials) {

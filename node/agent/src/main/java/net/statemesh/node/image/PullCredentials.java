@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.node.cri.wire.AuthConfig;
 
-/** Registry credentials out of {@code kubernetes.io/dockerconfigjson} Secrets. */
+/** Reads registry credentials from {@code kubernetes.io/dockerconfigjson} Secrets. */
 final class PullCredentials {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -21,9 +21,7 @@ final class PullCredentials {
 
     private record Entry(RegistryPattern place, AuthConfig credentials) {}
 
-    /**
-     * Those that the Secrets hold for this image, the one for the longest path first. A Secret that is not of this form counts as empty.
-     */
+    /** Returns the credentials that match an image, longest path first. Malformed Secrets are ignored. */
     static List<AuthConfig> of(String image, List<Map<String, byte[]>> secrets) {
         ImageName name = ImageName.of(image);
         return secrets.stream()
@@ -44,7 +42,9 @@ final class PullCredentials {
                 .orElseGet(JSON::createObjectNode);
     }
 
-    /** The runtime is not told the registry: it would leave the password out wherever it compares other names. */
+    /**
+     * Omits the server address, because the runtime would withhold the password if it spelled the registry differently.
+     */
     private static AuthConfig config(JsonNode entry) {
         String token = entry.path("identitytoken").asText("");
         if (!token.isEmpty()) {

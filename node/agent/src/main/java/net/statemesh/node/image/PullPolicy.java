@@ -3,13 +3,13 @@ package net.statemesh.node.image;
 
 import io.fabric8.kubernetes.api.model.Container;
 
-/** When an image is pulled. */
+/** A container's {@code imagePullPolicy}. */
 enum PullPolicy {
     ALWAYS,
     IF_NOT_PRESENT,
     NEVER;
 
-    /** As the container says, else: always for {@code latest}, otherwise only when it is absent. */
+    /** The default is {@code ALWAYS} for the tag {@code latest} or no tag, and otherwise {@code IF_NOT_PRESENT}. */
     static PullPolicy of(Container container) {
         String word = container.getImagePullPolicy();
         if (word != null && !word.isEmpty()) {

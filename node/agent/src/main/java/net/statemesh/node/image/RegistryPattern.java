@@ -10,16 +10,16 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
 
 /**
- * Whom the credentials of a {@code config.json} are for (Kubernetes, Images: Interpretation of config.json).
+ * Matches images against a key of {@code config.json} (Kubernetes, Images: Interpretation of config.json).
  *
- * @param host each part between dots may be a pattern such as {@code *}
- * @param port empty when none is named
- * @param path what the path of an image begins with
+ * @param host each dot-separated part may be a glob such as {@code *}
+ * @param port empty if the key has none
+ * @param path a prefix of the image's path
  */
 record RegistryPattern(String host, String port, String path) {
     private static final Set<String> DEFAULT_REGISTRY_NAMES = Set.of("index.docker.io", "registry-1.docker.io");
 
-    /** Takes what {@code docker login} writes: a name, or an address with {@code /v1/} or {@code /v2/} behind it. */
+    /** Parses a key as {@code docker login} writes it: a name, or a URL that ends in {@code /v1/} or {@code /v2/}. */
     static RegistryPattern of(String key) {
         String place = key.replaceFirst("(?i)^https?://", "").replaceFirst("/v[12](/|$)", "/");
         int slash = place.indexOf('/');
@@ -55,7 +55,7 @@ record RegistryPattern(String host, String port, String path) {
         return authority.replaceFirst(":\\d*$", "");
     }
 
-    /** Also of a pattern: {@code *:5000} has the port 5000. */
+    /** Also handles patterns such as {@code *:5000}. */
     private static String port(String authority) {
         return authority.substring(host(authority).length()).replace(":", "");
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Images on this node: pulling with credentials and collecting what nobody uses. */
+/** Pulls images with credentials, and removes unused ones. */
 @NullMarked
 package net.statemesh.node.image;
 

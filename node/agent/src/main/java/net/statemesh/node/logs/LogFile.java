@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One open log file, read entry by entry. A half-written entry at the end is kept until the rest of it appears. */
+/** Reads one log file entry by entry. An incomplete last entry is buffered until the rest is written. */
 final class LogFile implements AutoCloseable {
-    /** Longer than any entry that containerd writes: 16 KiB of text with its head. */
+    /** Exceeds containerd's longest entry, which is a header and 16 KiB of text. */
     private static final int MAX_ENTRY_BYTES = 64 << 10;
 
     private final @Nullable Object key;
@@ -34,21 +34,21 @@ final class LogFile implements AutoCloseable {
         return new LogFile(key, new RandomAccessFile(path.toFile(), "r"), Long.MAX_VALUE);
     }
 
-    /** Without what is written from now on: a tail has its number of lines, and a slow reader comes to an end. */
-    static LogFile asItIs(Path path) throws IOException {
+    /** Opens the file only up to its current size, so that a tail has an exact length and a slow reader finishes. */
+    static LogFile openSnapshot(Path path) throws IOException {
         Object key = key(path);
         long endBytes = Files.size(path);
         return new LogFile(key, new RandomAccessFile(path.toFile(), "r"), endBytes);
     }
 
-    /** Goes to the first of the last {@code count} entries; answers how many of them this file does not have. */
+    /** Seeks to the last {@code count} lines, and returns how many of them the file lacks. */
     long seekTail(long count) throws IOException {
         LogTail.Start start = LogTail.find(file, Math.min(endBytes, file.length()), count);
         file.seek(start.offset());
         return start.missing();
     }
 
-    /** The next entry, or empty at the end of what is written so far. Lines that are no entries are passed over. */
+    /** Returns the next entry, or empty at the current end of the file. Malformed lines are skipped. */
     Optional<LogLine> next() throws IOException {
         while (true) {
             int end = lineEnd();
@@ -66,7 +66,7 @@ final class LogFile implements AutoCloseable {
         }
     }
 
-    /** Whether a path leads to this file: its name changes when it is rotated away. */
+    /** Returns whether the path refers to this file, which rotation renames. */
     boolean isAt(Path path) throws IOException {
         return Objects.equals(key, key(path));
     }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The files of one container's log: {@code 0.log}, and {@code 0.log.<time>} for parts that were rotated away. */
+/** Finds the files of one container's log: {@code 0.log}, and {@code 0.log.<time>} for rotated parts. */
 public final class LogFiles {
     private LogFiles() {}
 
-    /** Rotated parts, oldest first, then the file being written. Files that do not exist are left out. */
+    /** Returns the existing rotated parts, oldest first, and then the current file. */
     public static List<Path> oldestFirst(Path log) {
         Path folder = folder(log);
         String prefix = log.getFileName() + ".";
@@ -34,8 +34,8 @@ public final class LogFiles {
     }
 
     /**
-     * The part that comes after one that is being read, which may have been rotated away several times since; empty while it is the last
-     * one. What was removed meanwhile is passed over.
+     * Returns the part that follows {@code current}, which may have been rotated since it was opened, or empty if it is
+     * the last. Removed parts are skipped.
      */
     static Optional<Path> after(Path log, LogFile current) throws IOException {
         if (current.isAt(log)) {

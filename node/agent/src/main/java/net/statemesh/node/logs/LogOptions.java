@@ -5,13 +5,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which part of a log is wanted, and how.
+ * The options of a log request.
  *
- * @param follow go on until the container ends
- * @param tailLines only that many lines from the end; null: all
- * @param since only entries at or after this time; null: all
- * @param timestamps each line begins with its time
- * @param limitBytes end after that many bytes; null: no limit
+ * @param follow whether to stream until the container exits
+ * @param tailLines the number of last lines, or null for all
+ * @param since the earliest time to include, or null for all
+ * @param timestamps whether each line begins with its time
+ * @param limitBytes the maximum output size, or null for no limit
  */
 public record LogOptions(
         boolean follow,

@@ -16,12 +16,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the log of one container to a receiver: the parts that were rotated away and the file being written, and then what is still
- * to come. Blocks; the receiver sets the pace.
+ * Streams a container's log to a receiver: the rotated parts, the current file, and optionally new output. It blocks,
+ * so the receiver provides backpressure.
  */
 public final class LogReader {
     private static final long LOOK_AGAIN_MILLIS = 1_000;
-    /** Every proxy on the way to the client handles each piece separately, so a piece for each line would be slow. */
+    /** Lines are batched, because every proxy on the way to the client handles each chunk separately. */
     private static final int PIECE_BYTES = 32 << 10;
 
     private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
@@ -48,18 +48,18 @@ public final class LogReader {
         this.leftBytes = options.limitBytes() == null ? Long.MAX_VALUE : options.limitBytes();
     }
 
-    /** Takes pieces of the log in order; may block to slow the reader down, and fails when nobody listens any more. */
+    /** Receives chunks in order. It may block, and throws when the client has disconnected. */
     @FunctionalInterface
     public interface Receiver {
         void accept(byte[] bytes) throws IOException;
     }
 
-    /** {@code running} says whether the container may still write. */
+    /** Reads the log. {@code running} reports whether the container may still write. */
     public void read(Path log, BooleanSupplier running) throws IOException, InterruptedException {
         List<Path> parts = LogFiles.oldestFirst(log);
         Beginning beginning = beginning(parts);
         for (int i = beginning.part(); i < parts.size() && leftBytes > 0; i++) {
-            try (LogFile part = options.follow() ? LogFile.open(parts.get(i)) : LogFile.asItIs(parts.get(i))) {
+            try (LogFile part = options.follow() ? LogFile.open(parts.get(i)) : LogFile.openSnapshot(parts.get(i))) {
                 if (i == beginning.part() && beginning.tailLines() != null) {
                     part.seekTail(beginning.tailLines());
                 }
@@ -74,10 +74,10 @@ public final class LogReader {
     }
 
     /**
-     * Where to begin.
+     * The start position.
      *
-     * @param part index of the first part to read
-     * @param tailLines how many lines of that part; null: all
+     * @param part the index of the first part to read
+     * @param tailLines the number of last lines of that part, or null for all
      */
     private record Beginning(int part, @Nullable Long tailLines) {}
 
@@ -117,7 +117,7 @@ public final class LogReader {
                 copy(current);
                 Optional<Path> next = LogFiles.after(log, current);
                 if (next.isPresent()) {
-                    // written to until its successor was there
+                    // The runtime may have written to it until the next file appeared.
                     copy(current);
                     LogFile rotated = current;
                     current = LogFile.open(next.get());

@@ -12,7 +12,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** Bounds what one container's log takes: 10 MiB a file, 5 files; fewer where a container writes so fast that they grow larger. */
+/**
+ * Rotates a container's log at 10 MiB and keeps 5 files. It keeps fewer if the container writes so fast that they grow
+ * larger.
+ */
 public final class LogRotation {
     static final long MAX_FILE_BYTES = 10L << 20;
     static final int MAX_FILES = 5;
@@ -22,15 +25,15 @@ public final class LogRotation {
     private LogRotation() {}
 
     /**
-     * Moves a log that has grown too large aside and removes the oldest parts.
+     * Renames a log that has grown too large, and removes the oldest parts.
      *
-     * @param reopen tells the runtime to write to a new file from now on
+     * @param reopen makes the runtime open a new file
      * @return whether the log was rotated
      */
     public static boolean rotate(Path log, Instant now, Runnable reopen) {
         try {
             if (Files.notExists(log)) {
-                // moved aside by an agent that ended before it could tell the runtime
+                // An agent renamed the file, but exited before it could notify the runtime.
                 reopen.run();
                 return false;
             }
@@ -49,7 +52,7 @@ public final class LogRotation {
         }
     }
 
-    /** Keeps the newest parts that fit, and one in any case. */
+    /** Keeps the newest parts that fit, and at least one. */
     private static void removeOldest(List<Path> parts) throws IOException {
         long bytes = 0;
         int kept = 0;
@@ -64,7 +67,7 @@ public final class LogRotation {
         }
     }
 
-    /** A runtime that was not told writes on into the file that was moved: then it gets its name back. */
+    /** If reopening fails, the runtime still writes to the renamed file, so the rename is undone. */
     private static void reopenOrPutBack(Path log, Path aside, Runnable reopen) throws IOException {
         boolean reopened = false;
         try {

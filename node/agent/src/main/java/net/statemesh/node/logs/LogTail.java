@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The last lines of a log file, found from its end. */
+/** Finds the last lines of a log file by reading it backwards. */
 public final class LogTail {
     private static final int BLOCK_BYTES = 8 << 10;
     private static final int MAX_LETTER_BYTES = 4;
@@ -18,20 +18,23 @@ public final class LogTail {
     private LogTail() {}
 
     /**
-     * Where the last lines begin.
+     * The offset of the last lines.
      *
-     * @param missing how many of the wanted lines the file does not have
+     * @param missing how many of the requested lines the file lacks
      */
     record Start(long offset, long missing) {}
 
-    /** At most {@code maxLines} lines and {@code maxChars} characters of text; empty when the file cannot be read. */
+    /**
+     * Returns at most the last {@code maxLines} lines and {@code maxChars} characters, or an empty string if the file
+     * cannot be read.
+     */
     public static String text(Path log, int maxLines, int maxChars) {
         ByteString text = ByteString.EMPTY;
-        try (LogFile file = LogFile.asItIs(log)) {
+        try (LogFile file = LogFile.openSnapshot(log)) {
             file.seekTail(maxLines);
             for (Optional<LogLine> line = file.next(); line.isPresent(); line = file.next()) {
                 text = text.concat(line.get().text()).concat(line.get().partial() ? ByteString.EMPTY : LINE_END);
-                // no letter has more than four bytes
+                // A UTF-8 character has at most four bytes.
                 text = text.substring(Math.max(0, text.size() - MAX_LETTER_BYTES * maxChars));
             }
         } catch (IOException e) {
@@ -41,7 +44,7 @@ public final class LogTail {
         return letters.length() <= maxChars ? letters : letters.substring(letters.length() - maxChars);
     }
 
-    /** Finds the first of the last {@code count} lines before {@code length}, with all of its entries. */
+    /** Finds the first entry of the last {@code count} lines before {@code length}. */
     static Start find(RandomAccessFile file, long length, long count) throws IOException {
         if (count <= 0) {
             return new Start(length, 0);
@@ -49,11 +52,11 @@ public final class LogTail {
         Set<String> streams = new HashSet<>();
         long found = 0;
         long begin = length;
-        byte[] block = new byte[BLOCK_BYTES + LogLine.MAX_HEAD_BYTES];
+        byte[] block = new byte[BLOCK_BYTES + LogLine.MAX_HEADER_BYTES];
         for (long at = length; at > 0; ) {
             int size = (int) Math.min(BLOCK_BYTES, at);
             at -= size;
-            int read = (int) Math.min(length - at, size + LogLine.MAX_HEAD_BYTES);
+            int read = (int) Math.min(length - at, size + LogLine.MAX_HEADER_BYTES);
             file.seek(at);
             file.readFully(block, 0, read);
             for (int i = size - 1; i >= 0; i--) {
@@ -62,7 +65,7 @@ public final class LogTail {
                     continue;
                 }
                 LogLine.Tag tag = LogLine.tag(block, i, read - i);
-                // a piece ends its line where the rest is not written yet
+                // A stream's last entry counts as a line even if it is partial.
                 boolean endsLine = streams.add(tag.stream()) || !tag.partial();
                 if (endsLine && found == count) {
                     return new Start(begin, 0);

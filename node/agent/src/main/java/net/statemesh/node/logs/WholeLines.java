@@ -7,36 +7,35 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the entries of a log in an order in which each line is in one piece: what the other stream says within a long line waits until
- * that line has ended.
+ * Reorders log entries so that lines are not interleaved. While one stream has an unfinished line, the other stream's
+ * entries are buffered.
  */
 final class WholeLines {
-    /** A line that goes on for longer than this much from the other stream is cut. */
+    /** If more is buffered, the unfinished line is cut. */
     private static final int MAX_WAITING_BYTES = 1 << 20;
 
     private final Receiver receiver;
     private final Queue<LogLine> waiting = new ArrayDeque<>();
     private int waitingBytes;
-    /** Stream of the line that has begun. */
+    /** The stream with an unfinished line. */
     private @Nullable String open;
 
     WholeLines(Receiver receiver) {
         this.receiver = receiver;
     }
 
-    /** Takes entries in order. */
     interface Receiver {
-        /** {@code begins} a line, or goes on with the last one. */
+        /** Receives an entry that either begins a line or continues the last one. */
         void accept(LogLine entry, boolean begins) throws IOException;
 
-        /** The last line will not go on. */
+        /** Terminates the unfinished line. */
         void cut() throws IOException;
     }
 
     void accept(LogLine entry) throws IOException {
         if (open != null && !open.equals(entry.stream())) {
             waiting.add(entry);
-            waitingBytes += LogLine.MAX_HEAD_BYTES + entry.text().size();
+            waitingBytes += LogLine.MAX_HEADER_BYTES + entry.text().size();
             if (waitingBytes > MAX_WAITING_BYTES) {
                 end();
             }
@@ -49,7 +48,7 @@ final class WholeLines {
         }
     }
 
-    /** Nothing more will come: what waits goes on. */
+    /** Flushes the buffered entries, cutting unfinished lines as needed. */
     void end() throws IOException {
         while (open != null && !waiting.isEmpty()) {
             receiver.cut();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Container logs in the CRI format: reading, following, rotating. */
+/** Reads, follows and rotates container logs in the CRI format. */
 @NullMarked
 package net.statemesh.node.logs;
 

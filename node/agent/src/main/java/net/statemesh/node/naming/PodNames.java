@@ -4,16 +4,16 @@ package net.statemesh.node.naming;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/** Host name and full name of a pod (Kubernetes, DNS for Services and Pods). */
+/** Computes a pod's host name and FQDN (Kubernetes, DNS for Services and Pods). */
 public final class PodNames {
-    /** What the kernel takes as a host name, less one for the end of the text. */
+    /** The maximum length of a DNS label. */
     private static final int MAX_HOST_NAME = 63;
 
     private static final String ZONE_DOMAIN = "cluster.local";
 
     private PodNames() {}
 
-    /** {@code spec.hostname}, else the pod's name; cut to what the kernel takes. */
+    /** Returns {@code spec.hostname} or else the pod's name, truncated to 63 characters. */
     public static String hostname(Pod pod) {
         String wanted = pod.getSpec().getHostname();
         String name = wanted == null || wanted.isEmpty() ? pod.getMetadata().getName() : wanted;
@@ -21,7 +21,7 @@ public final class PodNames {
         return cut.replaceAll("[-.]+$", "");
     }
 
-    /** For example {@code web.shop.project.svc.cluster.local}; only pods with a {@code subdomain} have one. */
+    /** Returns an FQDN such as {@code web.shop.project.svc.cluster.local}, if the pod has a {@code subdomain}. */
     public static Optional<String> fullName(Pod pod) {
         return Optional.ofNullable(pod.getSpec().getSubdomain())
                 .filter(subdomain -> !subdomain.isEmpty())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How a pod is called from within. */
+/** The host names of pods. */
 @NullMarked
 package net.statemesh.node.naming;
 

@@ -17,7 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tokens of this node's pods, in memory. Each is replaced well before it expires, and serves on while the API gives no new one. */
+/**
+ * Caches the service account tokens of this node's pods in memory. Each is renewed well before it expires, and stays in
+ * use while renewal fails.
+ */
 public final class AccountTokens {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccountTokens.class);
@@ -30,7 +33,7 @@ public final class AccountTokens {
     private final InstantSource clock;
     private final Map<Key, Held> held = new ConcurrentHashMap<>();
 
-    /** See {@link NodeApi#token}. */
+    /** Requests a token from the API server, as {@code NodeApi.token} does. */
     @FunctionalInterface
     interface Issuer {
         String token(Pod pod, List<String> audiences, Duration lifetime);
@@ -51,7 +54,7 @@ public final class AccountTokens {
         this.clock = clock;
     }
 
-    /** Asks the API where it is time to; empty while that has never given one. */
+    /** Returns the token, renewing it if it is due. The result is empty if no request has succeeded yet. */
     public Optional<String> of(Pod pod, ServiceAccountTokenProjection wanted) {
         String audience = Objects.requireNonNullElse(wanted.getAudience(), "");
         Key key = new Key(
@@ -63,7 +66,7 @@ public final class AccountTokens {
             return known.token();
         }
         Held next = ask(pod, key, known);
-        // of two who ask at once, both go on with the same
+        // Concurrent callers must end up with the same token.
         return held.merge(
                         key,
                         next,
@@ -79,7 +82,7 @@ public final class AccountTokens {
             return new Held(Optional.of(token), asked.plus(Collections.min(List.of(use, LONGEST_USE))));
         } catch (KubernetesClientException e) {
             LOG.warn(
-                    "pod={}/{} gets no new token: {}",
+                    "pod={}/{} cannot obtain a new token: {}",
                     pod.getMetadata().getNamespace(),
                     pod.getMetadata().getName(),
                     e.getMessage());

@@ -5,11 +5,11 @@ import java.time.Duration;
 import net.statemesh.node.probe.ProbeKind;
 import org.jspecify.annotations.Nullable;
 
-/** One thing to do next for a pod. Actions with the same key never run at the same time. */
+/** One step that {@link PodPlan} requests for a pod. Actions with the same key never run concurrently. */
 sealed interface Action {
     String key();
 
-    /** Gives back the address of the old sandbox, if any, and starts a new one. */
+    /** Stops the replaced sandbox, if any, to release its address, and starts a new one. */
     record CreateSandbox(int attempt, @Nullable String replacedId) implements Action {
         static final String KEY = "sandbox";
 
@@ -45,7 +45,7 @@ sealed interface Action {
         }
     }
 
-    /** Gives up a pull that nobody waits for any more. */
+    /** Interrupts a pull that is no longer needed. */
     record CancelPull(String container) implements Action {
         @Override
         public String key() {
@@ -66,9 +66,9 @@ sealed interface Action {
     }
 
     /**
-     * preStop hook, SIGTERM, and SIGKILL when {@code grace} is over.
+     * Runs the preStop hook, sends SIGTERM, and sends SIGKILL after {@code grace}.
      *
-     * @param reason why, for the event that tells about it
+     * @param reason the explanation in the Event
      */
     record StopContainer(String containerId, String container, Duration grace, String reason) implements Action {
         @Override
@@ -95,7 +95,7 @@ sealed interface Action {
         }
     }
 
-    /** Nothing of the pod runs any more: tells the API that it may go, and removes what is left of it here. */
+    /** Removes the remains of a stopped pod from the node, and deletes its API object. */
     record FinishDeletion() implements Action {
         static final String KEY = "finish";
 

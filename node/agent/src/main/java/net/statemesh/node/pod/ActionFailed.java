@@ -3,7 +3,7 @@ package net.statemesh.node.pod;
 
 import org.jspecify.annotations.Nullable;
 
-/** An action did not succeed, for a reason that the pod's status shows. */
+/** A failed action, with the reason that the pod's status shows. */
 final class ActionFailed extends Exception {
     private static final long serialVersionUID = 1;
 

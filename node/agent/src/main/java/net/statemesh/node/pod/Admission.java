@@ -14,8 +14,8 @@ import net.statemesh.api.Reason;
 import net.statemesh.node.container.Requests;
 
 /**
- * Whether a pod that was bound to this node can run on it, by the rules of the kubelet. Asked once, before anything of the pod has
- * begun: what runs goes on when the node's labels or size change, and when the agent is started anew.
+ * Decides whether a pod that is bound to this node can run here, by the kubelet's rules. A pod that has already started
+ * gets only the checks of {@link Refusal}, so it survives agent restarts and changes to the node's labels or capacity.
  */
 final class Admission {
     private static final String PODS = "pods";
@@ -27,9 +27,9 @@ final class Admission {
     }
 
     /**
-     * Why the pod will not run.
+     * Returns why the pod is rejected, and records an Event for a new pod.
      *
-     * @param others pods that have their place on the node
+     * @param others the pods that already hold resources on the node
      */
     Optional<Refusal> refusal(Pod pod, Collection<Pod> others) {
         if (hasBegun(pod)) {
@@ -38,8 +38,8 @@ final class Admission {
         Optional<Refusal> refusal = Refusal.of(pod)
                 .or(() -> FieldTable.refusal(pod.getSpec()))
                 .or(() -> node.network().refusal(pod).map(why -> new Refusal(Reason.ISOLATION_UNAVAILABLE, why)))
-                .or(() -> elsewhere(pod))
-                .or(() -> room(pod, others, node.capacity()));
+                .or(() -> selectorMismatch(pod))
+                .or(() -> capacityRefusal(pod, others, node.capacity()));
         refusal.ifPresent(r -> node.events().warning(pod, r.reason(), r.message()));
         return refusal;
     }
@@ -49,8 +49,8 @@ final class Admission {
         return status != null && status.getStartTime() != null;
     }
 
-    private Optional<Refusal> elsewhere(Pod pod) {
-        if (!NodeSelection.isAsked(pod.getSpec())) {
+    private Optional<Refusal> selectorMismatch(Pod pod) {
+        if (!NodeSelection.isConstrained(pod.getSpec())) {
             return Optional.empty();
         }
         try {
@@ -62,13 +62,13 @@ final class Admission {
                             "the node " + name + " does not have the labels that spec.nodeSelector and"
                                     + " spec.affinity.nodeAffinity require."));
         } catch (KubernetesClientException e) {
-            // the scheduler has looked at the labels already
+            // The scheduler has already checked the labels.
             return Optional.empty();
         }
     }
 
-    /** The first resource of which the node does not have enough left. */
-    static Optional<Refusal> room(Pod pod, Collection<Pod> others, Map<String, Quantity> capacity) {
+    /** Rejects the pod for the first resource that the node lacks. */
+    static Optional<Refusal> capacityRefusal(Pod pod, Collection<Pod> others, Map<String, Quantity> capacity) {
         Map<String, BigDecimal> wanted = new TreeMap<>(Requests.of(pod.getSpec()));
         wanted.put(PODS, BigDecimal.ONE);
         return wanted.entrySet().stream()

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@link References} asked of the API each time, so that a restart sees what is true then. While the API does not answer at all, its last
- * answer holds; a refusal is an answer.
+ * Reads {@link References} from the API on every call, so that a restarted container sees current data. The cached
+ * value is used only if the API server does not respond at all, not after an error response.
  */
 record ApiReferences(NodeApi api, KnownReferences known, String namespace) implements References {
     private static final Logger LOG = LoggerFactory.getLogger(ApiReferences.class);

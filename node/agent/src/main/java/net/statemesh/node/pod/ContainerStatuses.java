@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import net.statemesh.node.cri.ContainerView;
 import org.jspecify.annotations.Nullable;
 
-/** The status of each container in Kubernetes' terms. */
+/** Computes the Kubernetes status of a container. */
 final class ContainerStatuses {
     private static final String ID_SCHEME = "containerd://";
     private static final String CREATING = "ContainerCreating";
@@ -51,7 +51,7 @@ final class ContainerStatuses {
         return status.build();
     }
 
-    /** A restart is counted when it has happened, as by kubelets: who sees the count looks at the state that came of it. */
+    /** Like the kubelet, counts a restart only once it has happened, so that the count and the state agree. */
     private static boolean isAboutToStart(PodInput in, ContainerView container) {
         return container.state() == ContainerView.State.CREATED
                 && in.memory().isUnderWay(Action.StartContainer.key(container.name()))
@@ -59,7 +59,7 @@ final class ContainerStatuses {
     }
 
     private static boolean ready(PodInput in, ProbePlan probes, ContainerView container) {
-        return in.isStep(container.name())
+        return in.isRegularInit(container.name())
                 ? container.exited() && container.exitCode() == 0
                 : container.running() && probes.ready(container);
     }
@@ -112,7 +112,7 @@ final class ContainerStatuses {
                 .findFirst();
     }
 
-    /** The last container that ended before what the state shows. */
+    /** Returns the last container that exited before the one that the state describes. */
     private static Optional<ContainerView> lastTerminated(List<ContainerView> views, ContainerState state) {
         return views.stream()
                 .filter(ContainerView::exited)
@@ -136,7 +136,7 @@ final class ContainerStatuses {
         return instant.equals(Instant.EPOCH) ? null : PodStatuses.seconds(instant);
     }
 
-    /** What was last reported about a container: by this agent, or by the one before it. */
+    /** Returns the container's last status from this agent, or else from the API. */
     static Optional<ContainerStatus> reported(PodInput in, String name) {
         PodStatus status =
                 in.memory().status() != null ? in.memory().status() : in.pod().getStatus();
@@ -147,7 +147,9 @@ final class ContainerStatuses {
                         .findFirst();
     }
 
-    /** Attempt number for a container that the runtime does not know: one more than any that was reported. */
+    /**
+     * Returns the attempt number for a container that the runtime does not know, continuing from the reported count.
+     */
     static int reportedAttempts(PodInput in, String name) {
         return reported(in, name)
                 .filter(s -> s.getContainerID() != null && !s.getContainerID().isEmpty())

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What follows from one look at a pod.
+ * The result of one reconciliation of a pod.
  *
- * @param actions to begin now; none of them is under way already
- * @param memory what to remember
- * @param wakeAt look again at this time, or earlier when something changes
+ * @param actions the actions to start; none of them is already running
+ * @param memory the state for the next reconciliation
+ * @param wakeAt when to reconcile again if nothing changes
  */
 record Decision(List<Action> actions, PodStatus status, PodMemory memory, Instant wakeAt) {}

@@ -8,10 +8,10 @@ import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that failed and is tried again later.
+ * The retry state of a failed action.
  *
- * @param reason one word in Kubernetes' terms, for example {@code ErrImagePull}
- * @param count failures in a row
+ * @param reason a Kubernetes reason such as {@code ErrImagePull}
+ * @param count the number of consecutive failures
  */
 record Failure(String reason, String message, int count, Instant retryAt) {
     static final String IMAGE_PULL = "ErrImagePull";
@@ -27,7 +27,7 @@ record Failure(String reason, String message, int count, Instant retryAt) {
 
     private static final Backoff VOLUME_BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
 
-    /** One more failure of the same action at {@code now}. */
+    /** Records another failure of the same action. */
     static Failure after(@Nullable Failure previous, String reason, String message, Instant now) {
         int count = previous == null ? 1 : previous.count + 1;
         Duration pause = reason.equals(Reason.VOLUME_NOT_MOUNTED) || reason.equals(Fence.REASON)
@@ -36,13 +36,13 @@ record Failure(String reason, String message, int count, Instant retryAt) {
         return new Failure(reason, message, count, now.plus(pause));
     }
 
-    /** The API does not answer: tried again soon, because that is over for all pods at once. */
+    /** Records a failed API request. The backoff is short, because an outage ends for all pods at once. */
     static Failure apiAway(@Nullable Failure previous, String message, Instant now) {
         int count = previous == null ? 1 : previous.count + 1;
         return new Failure(API_AWAY, message, count, now.plus(API_BACKOFF.after(count)));
     }
 
-    /** The reason as it is shown at {@code now}: a pull that waits for its next try is in back-off. */
+    /** Returns the reason for the status. A repeatedly failed pull shows as backing off between attempts. */
     String shownReason(boolean underWay) {
         return reason.equals(IMAGE_PULL) && count > 1 && !underWay ? IMAGE_PULL_BACK_OFF : reason;
     }

@@ -14,16 +14,17 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.event.EventSink;
 
 /**
- * Keeps a StatefulSet's promise of at most one pod of each name. The master gives the name to another node once this one's lease must have
- * run out (docs/internals/health.md), so such pods do not run here without the lease. An agent that has never held one stops nothing.
+ * Enforces a StatefulSet's guarantee of at most one pod per name. The master reassigns the name once this node's lease
+ * must have expired (docs/internals/health.md), so such pods are killed when the lease is lost. An agent that has never
+ * held the lease stops nothing.
  */
 public final class Fence {
 
-    /** Why a container waits. */
+    /** The waiting reason of a fenced container. */
     static final String REASON = "NodeLeaseLost";
 
     static final String MESSAGE =
-            "the node has lost touch with the zone, which may start this pod of a StatefulSet elsewhere";
+            "the node has lost contact with the zone, which may start this pod of a StatefulSet elsewhere";
 
     private static final Duration ROUND = Duration.ofMillis(100);
 
@@ -31,7 +32,7 @@ public final class Fence {
     private boolean wasHeld;
     private volatile boolean closed;
 
-    /** What the health protocol says of this node's lease; returns at once. */
+    /** Records whether the node holds its lease. It does not block. */
     public synchronized void lease(boolean held) {
         wasHeld |= held;
         closed = wasHeld && !held;
@@ -48,7 +49,10 @@ public final class Fence {
                                 && "StatefulSet".equals(owner.getKind()));
     }
 
-    /** Kills what must not run, again and again while the lease is lost: a container may have been starting. */
+    /**
+     * Starts a daemon that kills fenced containers. It repeats while the lease is lost, because a container may have
+     * been starting.
+     */
     public Daemon enforce(Supplier<Collection<Pod>> pods, ContainerRuntime runtime, EventSink events) {
         return Daemon.start("fence", Set.of(StateMeshException.class), () -> {
             if (!closed) {

@@ -12,11 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Every field of a pod, so that none is taken and forgotten: somebody acts on it, or the pod is refused with its name.
+ * Lists every field of a pod spec, so that none is silently ignored. A field is either implemented, or the pod is
+ * rejected with the field's path.
  *
- * <p>A line is a type of the Kubernetes API with its fields. {@code name} is acted on, by the agent or by who the line says; {@code
- * name:Type} too, and has fields of its own; {@code name*} belongs to the scheduler or the API server, with all below it; {@code name=A|B}
- * may have these values; {@code !name} must be absent. Labels of SELinux do what they do on any node of Kubernetes without it: nothing.
+ * <p>Each line gives a Kubernetes type and its fields. {@code name} is implemented. {@code name:Type} is implemented
+ * and has nested fields. {@code name*} is handled by the scheduler or API server, with everything below it.
+ * {@code name=A|B} may have only these values, and {@code !name} must be unset. SELinux labels have no effect, as on
+ * any Kubernetes node without SELinux.
  */
 final class FieldTable {
     private static final String TABLE = """
@@ -98,27 +100,27 @@ final class FieldTable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What may be said in a field. */
+    /** The values that a field may have. */
     sealed interface Rule {
-        /** Somebody acts on any value. */
+        /** Any value is accepted. */
         record Free() implements Rule {}
 
-        /** With fields of its own, which are those of {@code type}. */
+        /** The field is an object or list of {@code type}. */
         record Fields(String type) implements Rule {}
 
-        /** One of these; none at all when there are none. */
+        /** Only these values are accepted. An empty list means that the field must be unset. */
         record Only(List<String> accepted) implements Rule {}
 
-        /** Others look after all that is below it. */
+        /** Another component handles the whole subtree. */
         record OfOthers() implements Rule {}
     }
 
-    /** By type, then field. */
+    /** The rules by type and field. */
     static final Map<String, Map<String, Rule>> RULES = parse();
 
     private FieldTable() {}
 
-    /** The first field that nobody would act on. */
+    /** Returns a refusal for the first unsupported field. */
     static Optional<Refusal> refusal(PodSpec spec) {
         return refusal(JSON.valueToTree(spec));
     }

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import net.statemesh.node.probe.Prober;
 
-/** postStart and preStop hooks. */
+/** Runs postStart and preStop hooks. */
 final class Hooks {
-    /** What a process gets to end by itself even if its preStop hook used up all of the grace. */
+    /** The time that a process gets to exit even if its preStop hook used the whole grace period. */
     private static final Duration LEAST_GRACE = Duration.ofSeconds(2);
 
     private final NodeServices node;
@@ -20,7 +20,7 @@ final class Hooks {
         this.node = node;
     }
 
-    /** Runs the preStop hook and answers what it left of the grace. */
+    /** Runs the preStop hook and returns the remaining grace period. */
     Duration preStop(Container container, String containerId, PodActions.Target target, Duration grace) {
         Instant begin = node.clock().instant();
         Prober.Answer answer =
@@ -32,7 +32,7 @@ final class Hooks {
         return left.compareTo(LEAST_GRACE) > 0 ? left : LEAST_GRACE;
     }
 
-    /** Runs a hook to its end, at most as long as {@code limit}. */
+    /** Runs a hook for at most {@code limit}. */
     Prober.Answer run(LifecycleHandler hook, Container container, String containerId, String podIp, Duration limit) {
         if (hook.getSleep() != null) {
             return sleep(Duration.ofSeconds(hook.getSleep().getSeconds()), limit);

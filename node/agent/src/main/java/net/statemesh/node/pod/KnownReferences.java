@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the API said last about ConfigMaps and Secrets that pods of this node refer to, in memory only: with it containers restart while
- * the API is away. Bounded; what was used longest ago goes first.
+ * An in-memory LRU cache of the ConfigMaps and Secrets that this node's pods refer to. It lets containers restart while
+ * the API server is unavailable.
  */
 public final class KnownReferences {
     private static final int MAX_OBJECTS = 512;
@@ -27,7 +27,7 @@ public final class KnownReferences {
         last.put(new Key(kind, namespace, name), data);
     }
 
-    /** The last answer, which may have been that there is no such object; empty when it was never asked. */
+    /** Returns empty on a cache miss. The inner value is empty if the object did not exist. */
     synchronized Optional<Optional<Map<String, byte[]>>> recall(String kind, String namespace, String name) {
         return Optional.ofNullable(last.get(new Key(kind, namespace, name)));
     }

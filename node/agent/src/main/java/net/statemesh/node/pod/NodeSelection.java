@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which nodes a pod wants to be on: {@code nodeSelector} and required node affinity (Kubernetes API, core/v1). */
+/** Evaluates a pod's {@code nodeSelector} and required node affinity (Kubernetes API, core/v1). */
 final class NodeSelection {
     private NodeSelection() {}
 
-    /** Whether the pod says anything about it. */
-    static boolean isAsked(PodSpec spec) {
+    static boolean isConstrained(PodSpec spec) {
         return !labels(spec).isEmpty() || affinity(spec).isPresent();
     }
 

@@ -14,12 +14,11 @@ import net.statemesh.node.usage.PodCgroups;
 import net.statemesh.node.volume.Volumes;
 
 /**
- * What the workers of all pods share.
+ * The dependencies that all pod workers share.
  *
- * @param hostIp address of this node
- * @param capacity what the node has, for the downward API and for OOM scores
- * @param network of the pods
- * @param known what the API said about ConfigMaps and Secrets
+ * @param hostIp this node's address
+ * @param capacity the node's capacity, for admission, the downward API and OOM scores
+ * @param known the cache of ConfigMaps and Secrets
  */
 public record NodeServices(
         NodeApi api,

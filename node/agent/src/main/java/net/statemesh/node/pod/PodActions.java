@@ -36,7 +36,10 @@ import net.statemesh.node.probe.Prober;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.node.state.PrivateFiles;
 
-/** Carries out one action of a plan and answers what is to be remembered of it. */
+/**
+ * Performs the actions of a {@link PodPlan}. Each returns an update to the pod's {@link PodMemory}, which the worker's
+ * thread applies.
+ */
 final class PodActions {
     private final NodeServices node;
     private final ContainerRuntime runtime;
@@ -47,9 +50,9 @@ final class PodActions {
     }
 
     /**
-     * What an action works on.
+     * A snapshot of the pod when the action began.
      *
-     * @param status the last status, for the final report
+     * @param status the latest status, for the final report
      */
     record Target(Pod pod, PodView view, PodStatus status, boolean gone) {
         String podIp() {
@@ -64,7 +67,7 @@ final class PodActions {
         }
     }
 
-    /** Blocks until the action has ended. */
+    /** Blocks until the action has finished. */
     UnaryOperator<PodMemory> perform(Action action, Target target) throws ActionFailed {
         return switch (action) {
             case Action.CreateSandbox a -> createSandbox(a, target);
@@ -105,7 +108,7 @@ final class PodActions {
             node.events().warning(target.pod(), Failure.SANDBOX, e.sentence());
             throw new ActionFailed(Failure.SANDBOX, e.sentence(), e);
         } finally {
-            mounted.join(); // nothing may be mounted after the pod has given its volumes back
+            mounted.join(); // no mount may finish after the pod has released its volumes
         }
     }
 
@@ -190,7 +193,7 @@ final class PodActions {
         return memory -> memory.imageUsed(action.container());
     }
 
-    /** The image, with the user that the pod names. Warns about declared volumes that would lose their data. */
+    /** Returns the image with the pod's user override, and warns about declared volumes that would lose their data. */
     private Optional<ImageView> image(Action.StartContainer action, Container container, Pod pod) {
         Optional<ImageView> image = runtime.image(action.imageRef());
         List<String> mounted = container.getVolumeMounts().stream()
@@ -235,7 +238,7 @@ final class PodActions {
         return changed.build();
     }
 
-    /** A failed postStart hook ends the container, which then restarts as any other that ended. */
+    /** A failed postStart hook stops the container, and the restart policy then applies. */
     private void postStart(Container container, String id, Target target) {
         if (container.getLifecycle() == null || container.getLifecycle().getPostStart() == null) {
             return;
@@ -292,14 +295,14 @@ final class PodActions {
                     ProbeState state = before.answered(
                             action.kind(), probe, answer, node.clock().instant());
                     if (answer.success() || state.isWorthAnEvent(action.kind(), probe)) {
-                        tell(target.pod(), action.kind(), answer);
+                        recordProbeEvent(target.pod(), action.kind(), answer);
                     }
                     return memory.probed(action.containerId(), action.kind(), state);
                 })
                 .orElse(memory);
     }
 
-    private void tell(Pod pod, ProbeKind kind, Prober.Answer answer) {
+    private void recordProbeEvent(Pod pod, ProbeKind kind, Prober.Answer answer) {
         String probed = ProbePlan.words(kind) + " probe ";
         if (!answer.success()) {
             node.events().warning(pod, "Unhealthy", probed + "failed: " + answer.evidence());

@@ -15,11 +15,11 @@ import net.statemesh.node.cri.PodView;
 import net.statemesh.node.cri.SandboxView;
 
 /**
- * Everything a decision about one pod depends on.
+ * All inputs of a decision about one pod.
  *
- * @param gone the API confirmed that the pod no longer exists
- * @param hostIp address of this node
- * @param refused why this node does not run the pod, or not any longer
+ * @param gone whether the API confirmed that the pod no longer exists
+ * @param hostIp this node's address
+ * @param refused why the pod was rejected or evicted
  */
 record PodInput(
         Pod pod, PodView view, PodMemory memory, boolean gone, Instant now, String hostIp, Optional<Refusal> refused) {
@@ -27,7 +27,7 @@ record PodInput(
         return gone || pod.getMetadata().getDeletionTimestamp() != null;
     }
 
-    /** Why nothing of the pod may run, from now on. */
+    /** Returns why the pod must stop permanently: a rejection, an eviction or its deadline. */
     Optional<Refusal> refusal() {
         return refused.or(() -> deadline()
                 .filter(end -> !terminating() && !end.isAfter(now) && !finishedBefore(end))
@@ -37,20 +37,20 @@ record PodInput(
                                 + pod.getSpec().getActiveDeadlineSeconds() + " s.")));
     }
 
-    /** Containers of which a process may still run. */
+    /** Returns the containers that may still have a running process. */
     List<ContainerView> alive() {
         return view.containers().stream()
                 .filter(c -> c.running() || c.state() == ContainerView.State.UNKNOWN)
                 .toList();
     }
 
-    /** Whether an action is under way after which more of the pod may run. */
+    /** Returns whether an action in progress could start more of the pod. */
     boolean mayStartSomething() {
         return memory.anyUnderWay(
                 key -> key.equals(Action.CreateSandbox.KEY) || key.startsWith("image:") || key.startsWith("start:"));
     }
 
-    /** When the pod must have ended. */
+    /** Returns when {@code activeDeadlineSeconds} expires. */
     Optional<Instant> deadline() {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         return seconds == null
@@ -79,13 +79,13 @@ record PodInput(
         return Stream.concat(initContainers().stream(), mainContainers().stream());
     }
 
-    /** Those that run beside the main ones, in the order in which they start. */
+    /** Returns the sidecars in start order. */
     List<Container> sidecars() {
         return initContainers().stream().filter(Sidecars::isSidecar).toList();
     }
 
-    /** Those that are meant to go on running, which is what probes are for. */
-    Stream<Container> lastingContainers() {
+    /** Returns the sidecars and main containers, which are the ones with probes. */
+    Stream<Container> longRunningContainers() {
         return Stream.concat(sidecars().stream(), mainContainers().stream());
     }
 
@@ -93,41 +93,44 @@ record PodInput(
         return sidecars().stream().anyMatch(c -> c.getName().equals(name));
     }
 
-    /** Whether a container has to come to its end before the next one may start. */
-    boolean isStep(String name) {
+    /** Returns whether this is an init container that must complete before the next one starts. */
+    boolean isRegularInit(String name) {
         return initContainers().stream().anyMatch(c -> c.getName().equals(name) && !Sidecars.isSidecar(c));
     }
 
-    /** The sandbox in use: the newest one if it is ready. */
+    /** Returns the newest sandbox if it is ready. */
     Optional<SandboxView> readySandbox() {
         return view.sandbox().filter(SandboxView::ready);
     }
 
-    /** The newest container of this name in the newest sandbox. */
+    /** Returns the newest container with this name, if it is in the newest sandbox. */
     Optional<ContainerView> current(String name) {
         String sandbox = view.sandbox().map(SandboxView::id).orElse("");
         return view.newest(name).filter(c -> c.sandboxId().equals(sandbox));
     }
 
-    /** Whether a container runs again after this end. */
+    /** Returns whether an exited container will restart, given the state of the whole pod. */
     boolean runsAgain(ContainerView ended) {
         return restarts(ended) && !terminating() && refusal().isEmpty() && !finished();
     }
 
-    /** Whether the pod names another image since this container was made. What an init container has done is not done again. */
+    /**
+     * Returns whether the spec's image has changed since the container was created. Completed init containers are never
+     * rerun for this.
+     */
     boolean isOutdated(ContainerView container) {
         String image = container.annotations().get(Labels.IMAGE);
         return image != null
-                && lastingContainers()
+                && longRunningContainers()
                         .anyMatch(c -> c.getName().equals(container.name()) && !image.equals(c.getImage()));
     }
 
-    /** When the container that follows {@code ended} may start. */
+    /** Returns when the exited container may restart. */
     Instant restartsAt(ContainerView ended) {
         return isOutdated(ended) ? now : Restarts.dueAt(ended);
     }
 
-    /** Whether the pod's restart policy, or another image, lets a container that ended this way run again. */
+    /** Returns whether the restart policy or a changed image calls for a restart. Sidecars always restart. */
     boolean restarts(ContainerView ended) {
         if (isOutdated(ended) || isSidecar(ended.name())) {
             return true;
@@ -138,14 +141,14 @@ record PodInput(
         return switch (policy) {
             case "Never" -> false;
             case "OnFailure" -> ended.exitCode() != 0;
-            default -> ended.exitCode() != 0 || !isStep(ended.name());
+            default -> ended.exitCode() != 0 || !isRegularInit(ended.name());
         };
     }
 
     /**
-     * The init container whose turn it is in the newest sandbox; empty when all have come as far as they must.
+     * Returns the init container to run or wait for in the newest sandbox, or empty if initialization is complete.
      *
-     * @param started whether a sidecar is far enough for those that follow it
+     * @param started whether a sidecar is far enough for the next container to start
      */
     Optional<Container> nextInit(Predicate<ContainerView> started) {
         if (mainContainers().stream().anyMatch(c -> current(c.getName()).isPresent())) {
@@ -165,14 +168,14 @@ record PodInput(
         return inits.stream().findFirst();
     }
 
-    /** An init container that ended badly and is not tried again. */
+    /** Returns whether an init container failed and will not be retried. */
     boolean initFailed() {
         return initContainers().stream()
                 .flatMap(c -> view.newest(c.getName()).stream())
                 .anyMatch(c -> c.exited() && c.exitCode() != 0 && !restarts(c));
     }
 
-    /** No main container will ever run again, and sidecars have nobody left to run beside. */
+    /** Returns whether no main container will run again, so that the sidecars can stop. */
     boolean finished() {
         return initFailed()
                 || mainContainers().stream()

@@ -13,14 +13,14 @@ import net.statemesh.node.probe.ProbeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the agent remembers about a pod beside its specification and what the runtime shows. All of it can be lost without harm: a
- * restarted agent begins with {@link #EMPTY}.
+ * The agent's immutable, in-memory state for a pod, in addition to its spec and the runtime's state. Losing it is
+ * harmless: a restarted agent begins with {@link #EMPTY}.
  *
- * @param underWay keys of the actions that run now
- * @param failures by the key of the action that failed last
- * @param images by container name, what its next start uses
- * @param probes by container id, then kind
- * @param status the status last computed
+ * @param underWay the keys of running actions
+ * @param failures the last failure by action key
+ * @param images the image for each container's next start, by container name
+ * @param probes the probe states by container ID and kind
+ * @param status the last computed status
  */
 record PodMemory(
         Set<String> underWay,
@@ -29,10 +29,10 @@ record PodMemory(
         Map<String, Map<ProbeKind, ProbeState>> probes,
         @Nullable PodStatus status) {
     /**
-     * An image that is there.
+     * An image that is present on the node.
      *
-     * @param name as the pod has it
-     * @param reference as the runtime has it
+     * @param name the name in the pod's spec
+     * @param reference the runtime's reference
      */
     record Image(String name, String reference) {}
 
@@ -59,7 +59,7 @@ record PodMemory(
         return new PodMemory(next, failures, images, probes, status);
     }
 
-    /** The action ended well. */
+    /** Records that the action succeeded. */
     PodMemory done(String key) {
         Map<String, Failure> next = new HashMap<>(failures);
         next.remove(key);
@@ -74,19 +74,19 @@ record PodMemory(
         return new PodMemory(underWay, failures, with(images, container, image), probes, status);
     }
 
-    /** Reference of the image that the container wants now; null while it is not there. */
+    /** Returns the reference of the container's current image, or null if it is not resolved yet. */
     @Nullable
     String image(Container container) {
         Image image = images.get(container.getName());
         return image != null && image.name().equals(container.getImage()) ? image.reference() : null;
     }
 
-    /** What failed before is tried again at once. */
+    /** Clears all backoffs, so that failed actions are retried immediately. */
     PodMemory withoutFailures() {
         return new PodMemory(underWay, Map.of(), images, probes, status);
     }
 
-    /** The next start of this container resolves its image again. */
+    /** Makes the container's next start resolve its image again. */
     PodMemory imageUsed(String container) {
         Map<String, Image> next = new HashMap<>(images);
         next.remove(container);
@@ -98,14 +98,12 @@ record PodMemory(
         return new PodMemory(underWay, failures, images, with(probes, containerId, Map.copyOf(ofContainer)), status);
     }
 
-    /** Forgets the probes of containers that are gone. */
     PodMemory keepProbes(Set<String> containerIds) {
         Map<String, Map<ProbeKind, ProbeState>> next = new HashMap<>(probes);
         next.keySet().retainAll(containerIds);
         return new PodMemory(underWay, failures, images, next, status);
     }
 
-    /** Adds probes that a decision has begun. */
     PodMemory withProbes(Map<String, Map<ProbeKind, ProbeState>> begun) {
         Map<String, Map<ProbeKind, ProbeState>> next = new HashMap<>(probes);
         begun.forEach((id, states) -> next.put(id, Map.copyOf(states)));

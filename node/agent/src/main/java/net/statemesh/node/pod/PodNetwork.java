@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.node.container.Resolver;
 
-/** What the network does for a pod. */
+/** The networking operations that pod workers need. */
 public interface PodNetwork {
-    /** Where it looks up names. */
     Resolver resolver(Pod pod);
 
-    /** Why the pod must not run on this node's network; empty when nothing is known against it. */
+    /** Returns why the pod must not run on this node's network, if a reason is known. */
     default Optional<String> refusal(Pod pod) {
         return Optional.empty();
     }
@@ -24,10 +23,10 @@ public interface PodNetwork {
         return false;
     }
 
-    /** It has an address, and no container of it runs yet. */
+    /** Called after the sandbox has an address, and before any container runs in it. */
     void connected(Pod pod, String sandboxId);
 
-    /** The variables that tell it of Services. */
+    /** Returns the pod's environment variables for Services. */
     default Map<String, String> serviceLinks(Pod pod) {
         return Map.of();
     }

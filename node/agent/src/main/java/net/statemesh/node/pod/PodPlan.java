@@ -14,11 +14,15 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.SandboxView;
 
 /**
- * The state machine of a pod on its node. Pure: from the pod, what the runtime shows, what is remembered and the time follow the
- * next actions and the status. It holds no state of its own, so a restarted agent continues where the last one stopped.
+ * The state machine of a pod: a pure function from a {@link PodInput} to the next actions and the status. It keeps no
+ * state between calls, so a restarted agent continues where the last one stopped.
+ *
+ * <p>A deleted pod is stopped and then removed. A refused or finished pod is stopped, but kept for its status and logs.
+ * Any other pod gets a ready sandbox, then its init containers in order, and then its main containers and probes. An
+ * action is not proposed while it is running or backing off.
  */
 final class PodPlan {
-    /** Dead containers kept per name beside the newest one: their logs answer {@code logs --previous}. */
+    /** The number of exited containers kept besides the newest one, for {@code logs --previous}. */
     private static final int KEPT_PREVIOUS = 1;
 
     private static final long DEFAULT_GRACE_SECONDS = 30;
@@ -46,7 +50,7 @@ final class PodPlan {
             settle(refusal.map(Refusal::message).orElse("the pod has ended"));
         } else {
             in.deadline().ifPresent(this::wakeAt);
-            // the runtime shows a new sandbox as ready before its network policies are attached
+            // The runtime reports a new sandbox as ready before its network policies are attached.
             if (!in.memory().isUnderWay(Action.CreateSandbox.KEY)) {
                 in.readySandbox().ifPresentOrElse(this::run, this::replaceSandbox);
             }
@@ -66,7 +70,7 @@ final class PodPlan {
         }
     }
 
-    /** Sidecars outlive those that they run beside, and end in the reverse order of their start. */
+    /** Sidecars stop after all other containers, in reverse start order. */
     private List<ContainerView> nextToStop() {
         List<ContainerView> alive = in.alive();
         List<ContainerView> others =
@@ -113,7 +117,7 @@ final class PodPlan {
         in.view().containers().stream()
                 .filter(c -> c.state() == ContainerView.State.UNKNOWN)
                 .forEach(c -> propose(
-                        new Action.StopContainer(c.id(), c.name(), Duration.ZERO, "the runtime lost sight of it")));
+                        new Action.StopContainer(c.id(), c.name(), Duration.ZERO, "the runtime reports its state as unknown")));
         Optional<Container> init = in.nextInit(probes::mayBeFollowed);
         in.initContainers().stream()
                 .takeWhile(c -> init.isEmpty() || !c.equals(init.get()))
@@ -150,7 +154,7 @@ final class PodPlan {
             }
             case EXITED -> {
                 boolean inThisSandbox = container.sandboxId().equals(sandbox.id());
-                if (in.restarts(container) || (in.isStep(spec.getName()) && !inThisSandbox)) {
+                if (in.restarts(container) || (in.isRegularInit(spec.getName()) && !inThisSandbox)) {
                     restart(spec, container, sandbox);
                 }
             }
@@ -208,7 +212,7 @@ final class PodPlan {
         wakeAt = time.isBefore(wakeAt) ? time : wakeAt;
     }
 
-    /** What is left of the time that the deletion granted; the pod's own grace when nobody granted any. */
+    /** Returns what remains of the deletion's grace period, or the pod's own if the deletion set none. */
     private Duration remainingGrace() {
         Long granted = in.pod().getMetadata().getDeletionGracePeriodSeconds();
         if (in.gone() || granted == null) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.node.container.References;
 
-/** All that one pod refers to. */
+/** The {@link References} of one pod. */
 record PodReferences(NodeServices node, Pod pod) implements References {
 
     @Override

@@ -4,7 +4,7 @@ package net.statemesh.node.pod;
 import net.statemesh.node.cri.SandboxView;
 import net.statemesh.node.state.PrivateFiles;
 
-/** The end of a pod on this node: gives everything back, then tells the API. */
+/** Releases the resources of a stopped pod and deletes its API object. */
 final class PodRemoval {
     private final NodeServices node;
 
@@ -13,8 +13,8 @@ final class PodRemoval {
     }
 
     /**
-     * Can be repeated: an attempt that failed half-way is simply made again. The last status goes first, while there is still
-     * something to tell; the checkpoint goes last.
+     * Is idempotent, so a partial failure can be retried. The final status is sent before the sandboxes are removed,
+     * and the checkpoint is deleted last.
      */
     void finish(PodActions.Target target) {
         target.view().sandboxes().stream().map(SandboxView::id).forEach(node.runtime()::stopSandbox);
@@ -23,7 +23,7 @@ final class PodRemoval {
         }
         target.view().sandboxes().stream().map(SandboxView::id).forEach(node.runtime()::removeSandbox);
         node.volumes()
-                .giveBackClaims(target.pod().getMetadata().getUid()); // the next replica comes when this one is gone
+                .giveBackClaims(target.pod().getMetadata().getUid()); // the replacement needs them once this pod is deleted
         node.cgroups().remove(target.pod());
         PrivateFiles.removeTree(node.paths().logs(target.pod()));
         if (!target.gone()) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops everything that runs on a node whose agent has ended, because the whole machine stops: each container gets its image's stop
- * signal and the grace of its pod. Pods stay the node's, and start again with it.
+ * Stops all containers at machine shutdown, after the agent has exited. Each gets its image's stop signal and its pod's
+ * grace period. The pods stay bound to the node and restart with it.
  */
 public final class PodShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(PodShutdown.class);
@@ -27,10 +27,10 @@ public final class PodShutdown {
     private PodShutdown() {}
 
     /**
-     * Returns when every container has ended, or could not be stopped.
+     * Returns when every container has exited or could not be stopped.
      *
-     * @param stateDirectory of the node's agent
-     * @param longest what no grace goes beyond
+     * @param stateDirectory the agent's state directory
+     * @param longest the upper limit of any grace period
      */
     public static void run(Path containerdSocket, Path stateDirectory, Duration longest) throws InterruptedException {
         Map<String, Duration> graces = new Checkpoints(new PodPaths(stateDirectory))

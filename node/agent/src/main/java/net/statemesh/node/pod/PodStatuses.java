@@ -19,7 +19,7 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.SandboxView;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a pod in Kubernetes' terms. */
+/** Computes the Kubernetes status of a pod. */
 final class PodStatuses {
     private static final Set<String> OWN_CONDITIONS = Set.of("PodScheduled", "Initialized", "ContainersReady", "Ready");
 
@@ -77,7 +77,7 @@ final class PodStatuses {
                 .build();
     }
 
-    /** A pod that was reported as ended stays ended, whatever the runtime still remembers of it. */
+    /** Returns whether the phase is terminal. A terminal phase never changes, regardless of the runtime's state. */
     static boolean isFinal(@Nullable PodStatus status) {
         return status != null && ("Succeeded".equals(status.getPhase()) || FAILED.equals(status.getPhase()));
     }
@@ -87,7 +87,7 @@ final class PodStatuses {
         return failure == null ? null : failure.reason() + ": " + failure.message();
     }
 
-    /** First moment at which the agent saw the pod. */
+    /** Returns when the agent first saw the pod. */
     static String startTime(PodInput in) {
         PodStatus known = in.memory().status();
         if (known != null && known.getStartTime() != null) {
@@ -120,7 +120,7 @@ final class PodStatuses {
         return "Pending";
     }
 
-    /** A deleted pod of which nothing runs any more has ended, whatever its restart policy. */
+    /** A deleted pod whose containers have all exited is terminal, regardless of its restart policy. */
     private static Optional<String> endedByDeletion(PodInput in, List<ContainerStatus> mains) {
         boolean over =
                 in.terminating() && mains.stream().allMatch(s -> s.getState().getTerminated() != null);
@@ -161,7 +161,7 @@ final class PodStatuses {
         return all;
     }
 
-    /** Names as Kubernetes lists them: {@code [web log]}. */
+    /** Formats names as Kubernetes does: {@code [web log]}. */
     private static String unready(List<ContainerStatus> statuses) {
         return statuses.stream()
                 .filter(s -> !s.getReady())
@@ -169,7 +169,7 @@ final class PodStatuses {
                 .collect(Collectors.joining(" ", "[", "]"));
     }
 
-    /** What probes say of containers that run and are not ready. */
+    /** Returns the probe failures of running containers that are not ready. */
     private static String complaints(PodInput in, ProbePlan probes) {
         return in.view().containers().stream()
                 .filter(ContainerView::running)
@@ -187,7 +187,7 @@ final class PodStatuses {
                 .allMatch(gate -> trueConditions.contains(gate.getConditionType()));
     }
 
-    /** Conditions that others wrote. */
+    /** Returns the conditions that other components wrote. */
     private static List<PodCondition> foreign(PodInput in) {
         PodStatus reported = in.pod().getStatus();
         return reported == null
@@ -223,7 +223,7 @@ final class PodStatuses {
                         .findFirst();
     }
 
-    /** Whole seconds, as all times of the Kubernetes API are: who compares two of them finds them in order. */
+    /** Truncates to whole seconds like all Kubernetes timestamps, so that they compare consistently. */
     static String seconds(Instant time) {
         return Instant.ofEpochSecond(time.getEpochSecond()).toString();
     }

@@ -26,16 +26,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after one pod: one virtual thread asks {@link PodPlan} what to do whenever something changed, begins the actions on threads
- * of their own, and reports the status. All state belongs to that one thread; everybody else leaves messages.
+ * Reconciles one pod, from its admission to its removal.
+ *
+ * <p>Each step reads the pod from the runtime if the cached view is stale, asks {@link PodPlan} for a {@link Decision},
+ * starts its actions, and reports a changed status. The worker then sleeps until a message arrives or the decision's
+ * wake-up time. A failed action is recorded in {@link PodMemory} with a backoff, and a later plan proposes it again.
+ * The loop ends when {@link Action.FinishDeletion} succeeds or the worker is abandoned.
+ *
+ * <p>One virtual thread owns all mutable state. Other threads post messages to its inbox, and read only the volatile
+ * fields. Each action and status report runs on its own virtual thread with a snapshot of the pod and posts its result,
+ * so a slow pull or hook never blocks the loop. At most one action runs per key, and at most one report.
  */
 final class PodWorker {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class);
     private static final String REPORT = "report";
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
     private static final Duration RUNTIME_RETRY = Duration.ofSeconds(2);
-    private static final Backoff AFTER_TROUBLE = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-    /** How often one message may lead to another before the thread gives others a chance; a bound, never reached in practice. */
+    private static final Backoff STEP_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    /** Limits the messages between two steps, so that a flood cannot starve reconciliation. */
     private static final int MAX_BATCH = 256;
 
     private final NodeServices node;
@@ -51,11 +59,11 @@ final class PodWorker {
     private boolean finished;
     private boolean abandoned;
     private boolean stale = true;
-    private int troublesInARow;
+    private int consecutiveFailures;
     private PodMemory memory = PodMemory.EMPTY;
     private volatile Optional<Refusal> refused;
 
-    /** {@code refused} says why nothing of the pod will run here. */
+    /** Creates a worker. If {@code refused} is present, the pod fails without running. */
     PodWorker(Pod pod, Optional<Refusal> refused, NodeServices node, Consumer<String> ended) {
         this.pod = pod;
         this.refused = refused;
@@ -65,7 +73,7 @@ final class PodWorker {
         this.report = new StatusReport(node);
     }
 
-    /** Applied by the worker's own thread. */
+    /** A state change that the worker's thread applies. */
     private interface Message {
         void apply();
     }
@@ -75,7 +83,7 @@ final class PodWorker {
     }
 
     void changed(Pod newer) {
-        tell(() -> {
+        post(() -> {
             if (!images(newer).equals(images(pod))) {
                 memory = memory.withoutFailures();
             }
@@ -88,14 +96,14 @@ final class PodWorker {
         return pod.getSpec().getContainers().stream().map(Container::getImage).toList();
     }
 
-    /** The API confirmed that the pod does not exist any more. */
+    /** Signals that the API confirmed the pod's deletion. */
     void gone() {
-        tell(() -> gone = true);
+        post(() -> gone = true);
     }
 
-    /** Ends the pod for good; harmless when it has ended. */
+    /** Fails the pod permanently. Only the first reason counts. */
     void evict(Refusal why) {
-        tell(() -> {
+        post(() -> {
             if (refused.isEmpty()) {
                 refused = Optional.of(why);
                 node.events().warning(pod, why.reason(), why.message());
@@ -107,14 +115,14 @@ final class PodWorker {
         return refused.isPresent();
     }
 
-    /** The runtime shows something new about the pod. */
+    /** Signals that the pod's state in the runtime has changed. */
     void runtimeChanged() {
-        tell(() -> stale = true);
+        post(() -> stale = true);
     }
 
-    /** Ends the thread once the actions under way have ended, and leaves everything as it is then. */
+    /** Stops the worker once its running actions have finished, without stopping the pod. */
     void abandon() {
-        tell(() -> {
+        post(() -> {
             finished = true;
             abandoned = true;
         });
@@ -124,12 +132,12 @@ final class PodWorker {
         return pod;
     }
 
-    /** What the runtime showed last. */
+    /** Returns the last observed runtime state. */
     PodView view() {
         return view;
     }
 
-    private void tell(Message message) {
+    private void post(Message message) {
         inbox.add(message);
     }
 
@@ -149,20 +157,20 @@ final class PodWorker {
         }
     }
 
-    /** One pod that cannot be handled must not stay without a worker for good. */
+    /** Runs one step and backs off after any exception, so that the pod never loses its worker. */
     private Instant attempt() {
         try {
             Instant wakeAt = step();
-            troublesInARow = 0;
+            consecutiveFailures = 0;
             return wakeAt;
         } catch (RuntimeException | Error e) {
-            return afterTrouble(e);
+            return backOff(e);
         }
     }
 
-    private Instant afterTrouble(Throwable e) {
-        Duration pause = AFTER_TROUBLE.after(++troublesInARow);
-        LOG.error("pod={} failures={}, again in {}", name(), troublesInARow, pause, e);
+    private Instant backOff(Throwable e) {
+        Duration pause = STEP_BACKOFF.after(++consecutiveFailures);
+        LOG.error("pod={} failures={}, again in {}", name(), consecutiveFailures, pause, e);
         return node.clock().instant().plus(pause);
     }
 
@@ -200,7 +208,7 @@ final class PodWorker {
         String key = action.key();
         try {
             UnaryOperator<PodMemory> learned = actions.perform(action, target);
-            tell(() -> finishedAction(action, learned.apply(memory).done(key)));
+            post(() -> finishedAction(action, learned.apply(memory).done(key)));
         } catch (ActionFailed e) {
             failed(action, e.reason(), String.valueOf(e.getMessage()));
         } catch (StateMeshException e) {
@@ -221,7 +229,7 @@ final class PodWorker {
     private void failed(
             Action action, String reason, String message, BiFunction<@Nullable Failure, Instant, Failure> made) {
         String key = action.key();
-        tell(() -> {
+        post(() -> {
             LOG.info("pod={} action={} reason={} message=\"{}\"", name(), key, reason, message);
             Failure failure =
                     made.apply(memory.failures().get(key), node.clock().instant());
@@ -237,12 +245,12 @@ final class PodWorker {
                 || (action instanceof Action.FinishDeletion && !next.failures().containsKey(action.key()));
     }
 
-    /** Sends the status when it is news; answers when to try again after a failure. */
+    /** Sends the status if it has changed. Returns when a failed report is due for a retry, or {@link Instant#MAX}. */
     private Instant reportStatus(PodStatus status, Instant now) {
         if (gone || finished || memory.isUnderWay(REPORT) || memory.isUnderWay(Action.FinishDeletion.KEY)) {
             return Instant.MAX;
         }
-        if (!report.isNews(pod, status)) {
+        if (!report.hasChanged(pod, status)) {
             return Instant.MAX;
         }
         if (report.retryAt().isAfter(now)) {
@@ -252,7 +260,7 @@ final class PodWorker {
         Pod about = pod;
         Thread.ofVirtual().name(REPORT).start(() -> {
             @Nullable RuntimeException failure = report.send(about, status);
-            tell(() -> {
+            post(() -> {
                 memory = memory.done(REPORT);
                 report.sent(status, failure, node.clock().instant());
             });
@@ -279,7 +287,7 @@ final class PodWorker {
         try {
             message.apply();
         } catch (RuntimeException e) {
-            LOG.error("pod={} what an action learned could not be taken down", name(), e);
+            LOG.error("pod={} a state update could not be applied", name(), e);
         }
     }
 

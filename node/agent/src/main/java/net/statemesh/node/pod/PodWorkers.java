@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All pods of the node, one worker each. Pods come from the API, and after a restart from their checkpoints; a pod is only given up
- * when the API has confirmed that it is gone.
+ * Keeps one {@link PodWorker} for each pod of the node. Pods come from the API, and from checkpoints after a restart. A
+ * pod is removed only after the API has confirmed its deletion.
  */
 public final class PodWorkers implements NodeApi.PodListener {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
@@ -29,7 +29,7 @@ public final class PodWorkers implements NodeApi.PodListener {
     private final Admission admission;
     private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
     private final Map<String, String> fingerprints = new ConcurrentHashMap<>();
-    /** What the API has bound to this node, whether a worker looks after it or not. */
+    /** The pods that the API has bound to this node, with or without a worker. */
     private final Map<String, Pod> bound = new ConcurrentHashMap<>();
 
     private boolean abandoned;
@@ -42,7 +42,7 @@ public final class PodWorkers implements NodeApi.PodListener {
         this.admission = new Admission(node);
     }
 
-    /** Takes up the pods of the agent before this one, without waiting for the API. */
+    /** Starts workers for the checkpointed pods, without waiting for the API. */
     public void resume() {
         List<Pod> known = checkpoints.load();
         known.forEach(pod -> worker(pod, Refusal.of(pod)));
@@ -70,7 +70,7 @@ public final class PodWorkers implements NodeApi.PodListener {
         }
     }
 
-    /** Pods that have their place on this node: not those that have ended, were refused or are gone. */
+    /** Returns the pods that hold resources: those that are not finished, refused or deleted. */
     private List<Pod> placed() {
         return workers.values().stream()
                 .filter(worker -> !worker.isRefused())
@@ -80,7 +80,7 @@ public final class PodWorkers implements NodeApi.PodListener {
                 .toList();
     }
 
-    /** Ends a pod for good, with this reason and message in its status; harmless when repeated or when it has ended. */
+    /** Fails a pod permanently with this reason and message. It is idempotent. */
     public void evict(String podUid, String reason, String message) {
         Optional.ofNullable(workers.get(podUid)).ifPresent(worker -> worker.evict(new Refusal(reason, message)));
     }
@@ -114,10 +114,10 @@ public final class PodWorkers implements NodeApi.PodListener {
             }
         });
         listed = true;
-        removeStrangers(lastGlances);
+        removeOrphans(lastGlances);
     }
 
-    /** The runtime listed its pods: tells those that changed. */
+    /** Receives a runtime listing and notifies the workers whose pods have changed. */
     public void seen(Map<String, PodGlance> glances) {
         lastGlances = glances;
         workers.forEach((uid, worker) -> {
@@ -127,11 +127,11 @@ public final class PodWorkers implements NodeApi.PodListener {
                 worker.runtimeChanged();
             }
         });
-        removeStrangers(glances);
+        removeOrphans(glances);
     }
 
-    /** Pods that the runtime runs and neither the API nor a checkpoint knows. */
-    private void removeStrangers(Map<String, PodGlance> glances) {
+    /** Removes the runtime's pods that neither the API nor a checkpoint knows. */
+    private void removeOrphans(Map<String, PodGlance> glances) {
         if (!listed) {
             return;
         }
@@ -143,12 +143,11 @@ public final class PodWorkers implements NodeApi.PodListener {
                             "pod={}/{} is not in the API or in a checkpoint, and is removed",
                             glance.namespace(),
                             glance.name());
-                    worker(Strangers.pod(glance, node.runtime().observe(glance.podUid())), Optional.empty())
+                    worker(OrphanPods.pod(glance, node.runtime().observe(glance.podUid())), Optional.empty())
                             .gone();
                 });
     }
 
-    /** The pod of this name that is bound to this node. */
     public Optional<Pod> find(String namespace, String name) {
         return workers.values().stream()
                 .map(PodWorker::pod)
@@ -157,7 +156,7 @@ public final class PodWorkers implements NodeApi.PodListener {
                 .findFirst();
     }
 
-    /** What the runtime showed last about a pod. */
+    /** Returns the pod's last observed runtime state. */
     public PodView view(String podUid) {
         return Optional.ofNullable(workers.get(podUid)).map(PodWorker::view).orElse(PodView.NOTHING);
     }
@@ -171,7 +170,7 @@ public final class PodWorkers implements NodeApi.PodListener {
         return listed;
     }
 
-    /** Ends all workers, and lets no late update from the API start another one. Pods stay as they are. */
+    /** Stops all workers, and prevents late API updates from starting new ones. Pods keep running. */
     public synchronized void abandon() {
         abandoned = true;
         workers.values().forEach(PodWorker::abandon);

@@ -18,7 +18,7 @@ import net.statemesh.node.probe.ProbeState;
 import net.statemesh.node.probe.ProbeState.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** The probes of the running containers of one pod: which are due, and what they say. */
+/** Evaluates the probes of one pod's running containers: which are due, and what their results mean. */
 final class ProbePlan {
     private final PodInput in;
     private final Map<String, Map<ProbeKind, ProbeState>> states = new HashMap<>();
@@ -31,7 +31,7 @@ final class ProbePlan {
 
     static ProbePlan of(PodInput in) {
         ProbePlan plan = new ProbePlan(in);
-        for (Container spec : in.lastingContainers().toList()) {
+        for (Container spec : in.longRunningContainers().toList()) {
             plan.specs.put(spec.getName(), spec);
             in.view()
                     .newest(spec.getName())
@@ -41,7 +41,6 @@ final class ProbePlan {
         return plan;
     }
 
-    /** Spec of one probe of a container; null when it has none. */
     static @Nullable Probe probe(Container spec, ProbeKind kind) {
         return switch (kind) {
             case STARTUP -> spec.getStartupProbe();
@@ -65,7 +64,7 @@ final class ProbePlan {
         states.put(container.id(), all);
     }
 
-    /** What was reported good before the agent was restarted stays good until a probe says otherwise. */
+    /** A container that was reported started or ready before an agent restart stays so until a probe fails. */
     private ProbeState begin(ProbeKind kind, Probe probe, ContainerView container) {
         boolean wasGood = ContainerStatuses.reported(in, container.name())
                 .filter(s -> String.valueOf(s.getContainerID()).endsWith(container.id()))
@@ -88,7 +87,10 @@ final class ProbePlan {
         return outcome(container, ProbeKind.STARTUP, Outcome.SUCCESS) == Outcome.SUCCESS;
     }
 
-    /** Whether containers that follow a sidecar may start: it runs, its hook has ended, and its startup probe is content. */
+    /**
+     * Returns whether the containers after a sidecar may start: it runs, its hook has finished, and its startup probe
+     * has succeeded.
+     */
     boolean mayBeFollowed(ContainerView sidecar) {
         return sidecar.running()
                 && started(sidecar)
@@ -103,7 +105,7 @@ final class ProbePlan {
                                 key -> key.equals("stop:" + container.id()) || key.equals("kill:" + container.id()));
     }
 
-    /** What a probe has against a container, in its own words. */
+    /** Returns the message of a failing startup or readiness probe. */
     Optional<String> complaint(ContainerView container) {
         return states.getOrDefault(container.id(), Map.of()).entrySet().stream()
                 .filter(probe -> probe.getKey() != ProbeKind.LIVENESS)
@@ -120,7 +122,6 @@ final class ProbePlan {
         return state == null ? ifNone : state.outcome();
     }
 
-    /** Probes to ask now. */
     List<Action> due() {
         List<Action> due = new ArrayList<>();
         forEachActive((container, kind, state) -> {
@@ -131,7 +132,7 @@ final class ProbePlan {
         return due;
     }
 
-    /** When the next probe that is not under way is due. */
+    /** Returns when the next idle probe is due. */
     Instant nextAt() {
         Instant[] next = {Instant.MAX};
         forEachActive((container, kind, state) -> {
@@ -144,7 +145,7 @@ final class ProbePlan {
         return next[0];
     }
 
-    /** Calls {@code stop} for each container that a probe gave up. */
+    /** Calls {@code stop} for each container whose startup or liveness probe has failed. */
     void verdicts(Stop stop) {
         forEachActive((container, kind, state) -> {
             if (kind != ProbeKind.READINESS && state.outcome() == Outcome.FAILURE) {
@@ -169,7 +170,7 @@ final class ProbePlan {
         };
     }
 
-    /** The startup probe until it succeeded, the others afterwards. */
+    /** Visits the startup probe until it succeeds, and the other probes afterwards. */
     private void forEachActive(Visitor visitor) {
         running.forEach((id, container) -> states.getOrDefault(id, Map.of()).forEach((kind, state) -> {
             if (started(container) != (kind == ProbeKind.STARTUP)) {

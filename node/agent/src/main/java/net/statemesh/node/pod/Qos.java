@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Quality of service class, by the rules of Kubernetes. */
+/** A pod's quality of service class, by the rules of Kubernetes. */
 enum Qos {
     GUARANTEED("Guaranteed"),
     BURSTABLE("Burstable"),
@@ -42,7 +42,7 @@ enum Qos {
                                 && !map(resources.getLimits()).containsKey(n));
     }
 
-    /** Limits on both, and requests absent or equal to them. */
+    /** Requires CPU and memory limits, with requests that are absent or equal. */
     private static boolean isGuaranteed(@Nullable ResourceRequirements resources) {
         return resources != null
                 && COUNTED.stream().allMatch(name -> {

@@ -16,11 +16,11 @@ import net.statemesh.node.volume.Volumes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why this node does not run a pod, or not any longer: it would reach beyond its sandbox, asks for something that is not there, or took
- * more than it may. Said for good, as the phase {@code Failed}.
+ * The reason why this node rejects or evicts a pod: it would escape its sandbox, needs something that the node lacks,
+ * or exceeded a limit. The pod permanently gets the phase {@code Failed}.
  *
- * @param reason one word for machines
- * @param message names the field, the value and what is accepted
+ * @param reason the machine-readable reason
+ * @param message the explanation, such as the field and its accepted values
  */
 record Refusal(String reason, String message) {
     private static final String SYSTEM_NAMESPACE = SystemNames.NAMESPACE;
@@ -40,7 +40,7 @@ record Refusal(String reason, String message) {
             "SETUID",
             "SYS_CHROOT");
 
-    /** They reach no further than the pod's own namespaces; the same as in the Pod Security Standard "baseline". */
+    /** These affect only the pod's own namespaces, as in the Pod Security Standard "baseline". */
     private static final List<String> HARMLESS_SYSCTLS = List.of(
             "kernel.shm_rmid_forced",
             "net.ipv4.ip_local_port_range",
@@ -57,7 +57,7 @@ record Refusal(String reason, String message) {
         return all(pod.getMetadata().getNamespace(), pod.getSpec()).findFirst();
     }
 
-    /** The first refusal of each kind. */
+    /** Returns the first refusal of each kind. */
     static Stream<Refusal> all(String namespace, PodSpec spec) {
         boolean trusted = SYSTEM_NAMESPACE.equals(namespace);
         return Stream.of(
@@ -144,7 +144,7 @@ record Refusal(String reason, String message) {
                                 + " projected, downwardAPI, persistentVolumeClaim."));
     }
 
-    /** What would let a container out of its sandbox; the same line as the Pod Security Standard "baseline" draws. */
+    /** Rejects settings that weaken the sandbox, following the Pod Security Standard "baseline". */
     private static Optional<Refusal> confinement(String field, @Nullable SecurityContext security) {
         if (security == null) {
             return Optional.empty();

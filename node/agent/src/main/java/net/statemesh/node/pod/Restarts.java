@@ -7,8 +7,8 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.Labels;
 
 /**
- * How long a container that ended waits before it runs again. A step counts quick ends in a row and travels with the container as
- * an annotation, so that an agent that was restarted goes on counting.
+ * Computes the restart backoff of containers. The step counts consecutive quick exits. It is stored in a container
+ * annotation, so it survives agent restarts.
  */
 final class Restarts {
     private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
@@ -18,23 +18,23 @@ final class Restarts {
 
     private Restarts() {}
 
-    /** Step of the container that follows {@code ended}. */
+    /** Returns the step of the replacement. A long run resets it. */
     static int nextStep(ContainerView ended) {
         return ended.lifetime().compareTo(LIVED_LONG) >= 0 ? 1 : Math.min(step(ended) + 1, MAX_STEP);
     }
 
-    /** When the container that follows {@code ended} may start. */
+    /** Returns when the exited container may restart. */
     static Instant dueAt(ContainerView ended) {
         Instant end = ended.finishedAt().equals(Instant.EPOCH) ? ended.createdAt() : ended.finishedAt();
         return end.plus(delay(nextStep(ended)));
     }
 
-    /** The first restart is immediate, the next waits 10 s, then twice as long each time up to 5 minutes. */
+    /** The first restart is immediate. The second waits 10 s, and the delay then doubles up to 5 minutes. */
     static Duration delay(int step) {
         return step <= 1 ? Duration.ZERO : backOff(step - 2);
     }
 
-    /** 10 s doubled {@code count} times, at most 5 minutes. */
+    /** Returns 10 s doubled {@code count} times, up to 5 minutes. */
     static Duration backOff(int count) {
         Duration delay = FIRST_DELAY.multipliedBy(1L << Math.min(count, MAX_STEP));
         return delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings the status of one pod to the API: only when it is news, and again later when the API was away. */
+/**
+ * Sends one pod's status to the API when it changes, with backoff after failures. Only {@link #send} may be called
+ * outside the worker's thread.
+ */
 final class StatusReport {
     private static final Logger LOG = LoggerFactory.getLogger(StatusReport.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(8));
@@ -25,8 +28,7 @@ final class StatusReport {
         this.node = node;
     }
 
-    /** Whether the API does not know this status yet. */
-    boolean isNews(Pod pod, PodStatus status) {
+    boolean hasChanged(Pod pod, PodStatus status) {
         PodStatus known = delivered != null ? delivered : pod.getStatus();
         return !status.equals(known);
     }
@@ -35,7 +37,7 @@ final class StatusReport {
         return retryAt;
     }
 
-    /** Blocks; answers why it failed. A pod that is gone needs no status. */
+    /** Blocks, and returns the failure or null. A deleted pod counts as success. */
     @Nullable
     RuntimeException send(Pod pod, PodStatus status) {
         try {

@@ -14,7 +14,7 @@ import net.statemesh.node.cri.PodView;
 import net.statemesh.node.logs.LogTail;
 import net.statemesh.node.state.PodPaths;
 
-/** What containers left to say when they ended: their termination message, or their last lines if they ask for that. */
+/** Adds the termination messages of exited containers, or their last log lines under {@code FallbackToLogsOnError}. */
 final class TerminationMessages {
     private static final int MAX_BYTES = 4_096;
     private static final int MAX_LINES = 80;
@@ -47,7 +47,7 @@ final class TerminationMessages {
                 .anyMatch("FallbackToLogsOnError"::equals);
     }
 
-    /** A message that cannot be read is no message. */
+    /** Returns an empty string if the file cannot be read. */
     private static String read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** One pod from binding to removal: a pure plan and the worker that carries it out. */
+/** The lifecycle of a pod from binding to removal: a pure plan, and the worker that executes it. */
 @NullMarked
 package net.statemesh.node.pod;
 

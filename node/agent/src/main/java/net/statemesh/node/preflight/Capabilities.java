@@ -4,18 +4,18 @@ package net.statemesh.node.preflight;
 import java.util.List;
 
 /**
- * What a node is and can; written to the Node as JSON.
+ * A node's detected hardware and operating system, stored on the Node as JSON.
  *
  * @param osId for example {@code ubuntu}
  * @param osVersion for example {@code 22.04}
- * @param cpuBrand as the processor calls itself
- * @param cpuFeatures those of the known ones that the processor has, such as {@code avx2}
+ * @param cpuBrand the CPU's model name
+ * @param cpuFeatures the recognized CPU flags, such as {@code avx2}
  * @param hypervisor for example {@code kvm}; {@code none} on bare metal
- * @param hardwareVirtualisation whether virtual machines can be run by hardware ({@code /dev/kvm})
- * @param dataDisk kind of the disk that holds the node's data: {@code nvme}, {@code ssd} or {@code hdd}
- * @param dataDiskBytes size of the file system that holds the node's data
- * @param gpus vendors of the GPUs, one entry each
- * @param publicAddress whether an address can be reached from the Internet
+ * @param hardwareVirtualisation whether {@code /dev/kvm} works
+ * @param dataDisk the type of the data disk: {@code nvme}, {@code ssd} or {@code hdd}
+ * @param dataDiskBytes the size of the data file system
+ * @param gpus the vendor of each GPU
+ * @param publicAddress whether an interface has a public address
  */
 public record Capabilities(
         String osId,
@@ -38,7 +38,7 @@ public record Capabilities(
     /**
      * A disk of the machine.
      *
-     * @param kind in the same words as {@code dataDisk}
+     * @param kind the same values as {@code dataDisk}
      */
     public record Disk(String name, long sizeBytes, String kind) {}
 }

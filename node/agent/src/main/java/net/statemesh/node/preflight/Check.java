@@ -2,22 +2,21 @@
 package net.statemesh.node.preflight;
 
 /**
- * One thing that was looked at.
+ * The result of one preflight check.
  *
  * @param name for example {@code kernel}
  * @param found what the machine has
  * @param wanted what a node should have
- * @param next what to do about it; empty when all is well
+ * @param next the remedy; empty if the check passed
  */
 public record Check(String name, String found, String wanted, Verdict verdict, String next) {
 
-    /** How it is. Nothing of it keeps an agent from starting. */
+    /** The outcome of a check. No outcome prevents the agent from starting. */
     public enum Verdict {
-        /** As it should be. */
         OK,
-        /** Below the node minimum: a zone may not elect such a node. */
+        /** The machine is below the node minimum, so a zone may not elect it. */
         BELOW_MINIMUM,
-        /** Missing, and containers cannot run without it. */
+        /** A prerequisite for running containers is missing. */
         MISSING
     }
 }

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import net.statemesh.node.preflight.Capabilities.Disk;
 import net.statemesh.node.preflight.MachineFiles.BlockDevice;
 
-/** {@link Capabilities} out of {@link MachineFiles}. Pure. */
+/** Derives {@link Capabilities} from {@link MachineFiles} without I/O. */
 final class Detection {
     private static final long SECTOR_BYTES = 512;
     private static final long KIB = 1_024;
-    /** Kernel's name of a CPU flag to the name under which nodes offer it. */
+    /** Maps the kernel's CPU flags to the feature names that nodes advertise. */
     private static final Map<String, String> FEATURES = new TreeMap<>(Map.ofEntries(
             Map.entry("sse4_2", "sse4-2"),
             Map.entry("avx", "avx"),
@@ -38,12 +38,6 @@ final class Detection {
 
     private Detection() {}
 
-    /**
-     * What the machine is and can.
-     *
-     * @param dataDirectory where the node keeps its data
-     * @param share what of the machine this node may use
-     */
     static Capabilities of(MachineFiles files, Path dataDirectory, Share share) {
         Map<String, String> os = assignments(files.osRelease());
         Set<String> flags = new HashSet<>(Arrays.asList(
@@ -84,9 +78,9 @@ final class Detection {
     }
 
     /**
-     * What of the machine a node may use; empty means all of it.
+     * The node's share of the machine. An empty value means all of it.
      *
-     * @param dataDiskBytes size of the file system that holds its data
+     * @param dataDiskBytes the size of the data file system
      */
     record Share(Optional<Integer> cores, Optional<Long> memoryBytes, long dataDiskBytes) {}
 
@@ -97,7 +91,10 @@ final class Detection {
         return disk.rotational() ? "hdd" : "ssd";
     }
 
-    /** The disk below the data directory; where the file system hides it (overlay, network), the largest disk. */
+    /**
+     * Returns the type of the data directory's disk, or of the largest disk if an overlay or network file system hides
+     * it.
+     */
     private static String dataDisk(MachineFiles files, List<Disk> disks, Path dataDirectory) {
         String number = files.mountInfo().stream()
                 .map(line -> line.split(" ", -1))
@@ -139,7 +136,7 @@ final class Detection {
         return kvm ? "kvm" : "unknown";
     }
 
-    /** Display controllers of real makers; what boards and hypervisors offer as a console does not count. */
+    /** Counts only known GPU vendors, to exclude the console adapters of boards and hypervisors. */
     private static List<String> gpus(MachineFiles files) {
         List<String> found = files.pci().stream()
                 .filter(d -> d.deviceClass().startsWith("0x03"))
@@ -157,7 +154,7 @@ final class Detection {
                 .orElse(0);
     }
 
-    /** Values of all lines {@code key : value}. */
+    /** Returns the values of all lines of the form {@code key : value}. */
     private static List<String> values(List<String> lines, String key) {
         return lines.stream()
                 .map(line -> line.split(":", 2))
@@ -166,7 +163,7 @@ final class Detection {
                 .toList();
     }
 
-    /** Lines {@code KEY=value} or {@code KEY="value"}. */
+    /** Parses lines of the form {@code KEY=value} or {@code KEY="value"}. */
     private static Map<String, String> assignments(List<String> lines) {
         Map<String, String> map = new TreeMap<>();
         lines.stream()

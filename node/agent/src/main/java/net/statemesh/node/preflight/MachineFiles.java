@@ -6,18 +6,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the kernel and the distribution say about a machine, unread: the raw material of {@link Capabilities}.
+ * The raw system information from which {@link Capabilities} are derived.
  *
  * @param cpuInfo lines of {@code /proc/cpuinfo}
  * @param memInfo lines of {@code /proc/meminfo}
  * @param osRelease lines of {@code /etc/os-release}
  * @param kernelRelease content of {@code /proc/sys/kernel/osrelease}
- * @param dmi files below {@code /sys/class/dmi/id} by name: {@code sys_vendor}, {@code product_name}, {@code chassis_type}
- * @param disks one entry per block device
+ * @param dmi files below {@code /sys/class/dmi/id} by name, such as {@code sys_vendor}
  * @param mountInfo lines of {@code /proc/self/mountinfo}
- * @param pci one entry per device
- * @param devices names below {@code /dev} that exist: {@code kvm}, {@code nvidia0}, {@code ipmi0}
- * @param addresses of all interfaces
+ * @param devices those of {@code kvm}, {@code nvidia0} and {@code ipmi0} that are available in {@code /dev}
+ * @param addresses the addresses of all interfaces
  */
 record MachineFiles(
         List<String> cpuInfo,

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import net.statemesh.node.preflight.MachineFiles.BlockDevice;
 import net.statemesh.node.preflight.MachineFiles.PciDevice;
 
-/** Reads {@link MachineFiles} below a root folder. What is absent or unreadable counts as empty. */
+/** Reads {@link MachineFiles} below a root folder. Missing or unreadable files count as empty. */
 final class MachineReader {
     private static final List<String> DMI = List.of("sys_vendor", "product_name", "chassis_type", "board_vendor");
     private static final List<String> DEVICES = List.of("kvm", "nvidia0", "ipmi0");
@@ -46,7 +46,6 @@ final class MachineReader {
                 addresses);
     }
 
-    /** Addresses of the interfaces that are visible here. */
     static List<String> addresses() {
         try {
             return NetworkInterface.networkInterfaces()

@@ -25,7 +25,7 @@ public enum NodeClass {
     private static final long LITE_BELOW_BYTES = 8 * GB;
     private static final int DATACENTER_CORES = 16;
     private static final long DATACENTER_BYTES = 64 * GB;
-    /** Main server, rack mount, blade and blade enclosure in SMBIOS. */
+    /** The SMBIOS chassis types main server, rack mount, blade and blade enclosure. */
     private static final List<String> SERVER_CHASSIS = List.of("17", "23", "28", "29");
 
     private final String word;

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import net.statemesh.node.preflight.Check.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at this machine: what it can, and whether it meets the minimum of a node (2 cores, 2 GB, 25 GB, Ubuntu 22.04 or Debian 12, kernel 5.15). */
+/**
+ * Detects this machine's capabilities and checks the node minimum: 2 cores, 2 GB of memory, 25 GB of disk, Ubuntu 22.04
+ * or Debian 12, and kernel 5.15.
+ */
 public final class Preflight {
     private static final long GB = 1_000_000_000L;
     private static final int MIN_CORES = 2;
@@ -25,12 +28,14 @@ public final class Preflight {
 
     private Preflight() {}
 
-    /** All checks of this machine, for a node that keeps its data in {@code dataDirectory}. */
+    /** Runs all checks for a node with this data directory. */
     public static List<Check> run(Path dataDirectory) {
         return run(Path.of("/"), detect(dataDirectory, null, null));
     }
 
-    /** What a node can that keeps its data here; a share that is null is the whole machine. */
+    /**
+     * Detects the capabilities of a node with this data directory. A null CPU or memory share means the whole machine.
+     */
     public static Capabilities detect(Path dataDirectory, @Nullable Integer cpuMillis, @Nullable Long memoryBytes) {
         Detection.Share share = new Detection.Share(
                 Optional.ofNullable(cpuMillis).map(m -> Math.max(1, m / MILLIS_PER_CORE)),

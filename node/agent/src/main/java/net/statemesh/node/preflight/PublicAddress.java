@@ -3,7 +3,7 @@ package net.statemesh.node.preflight;
 
 import java.util.Locale;
 
-/** Which addresses can be reached from the Internet. */
+/** Classifies IP addresses as public or private. */
 final class PublicAddress {
     private static final int CARRIER_NAT_FIRST = 64;
     private static final int CARRIER_NAT_LAST = 127;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What this machine is and can: capabilities, class, and whether it meets the node minimum. */
+/** Detects a machine's capabilities and class, and checks the node minimum. */
 @NullMarked
 package net.statemesh.node.preflight;
 

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * GET requests of probes and hooks, as kubelets make them. Redirects are followed on the same host; one to
- * another host is well, with a warning, because it says nothing about where it leads.
+ * Sends the GET requests of probes and hooks, as the kubelet does. It follows redirects on the same host. A redirect to
+ * another host is not followed, and counts as a success with a warning.
  */
 public final class HttpAsk implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpAsk.class);
@@ -38,8 +38,11 @@ public final class HttpAsk implements AutoCloseable {
             1, Thread.ofPlatform().daemon().name("probe-http").factory(), EpollIoHandler.newFactory());
     private final SslContext tls = anyCertificate();
 
-    /** {@code well} judges the status; {@code timeout} is for all requests together. Fails when nobody listens; whatever else goes wrong is an answer. */
-    Answer get(String url, List<HTTPHeader> headers, IntPredicate well, Duration timeout) throws ConnectException {
+    /**
+     * Sends the request. {@code timeout} covers all redirects. A refused connection throws, and any other error is a
+     * failed result.
+     */
+    Answer get(String url, List<HTTPHeader> headers, IntPredicate isSuccess, Duration timeout) throws ConnectException {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             URI first = URI.create(url);
@@ -49,7 +52,7 @@ public final class HttpAsk implements AutoCloseable {
                 Response response = new HttpExchange(loop, tls).get(asked, headers, left);
                 Optional<URI> next = redirect(asked, response);
                 if (next.isEmpty()) {
-                    return new Answer(well.test(response.status()), "HTTP status " + response.status());
+                    return new Answer(isSuccess.test(response.status()), "HTTP status " + response.status());
                 }
                 if (!Objects.equals(next.get().getHost(), first.getHost())) {
                     return new Answer(true, true, "redirect to " + next.get() + " is not followed: it is another host");
@@ -67,7 +70,7 @@ public final class HttpAsk implements AutoCloseable {
         }
     }
 
-    /** Where an answer leads to, if it does. */
+    /** Returns the redirect target, if any. */
     private static Optional<URI> redirect(URI asked, Response response) {
         boolean leads = switch (response.status()) {
             case 301, 302, 303, 307, 308 -> true;
@@ -76,7 +79,7 @@ public final class HttpAsk implements AutoCloseable {
         return leads ? response.location().map(location -> asked.resolve(UrlText.escaped(location))) : Optional.empty();
     }
 
-    /** A probe asks whether a container is well, not who it is: its certificate is not checked, as in Kubernetes. */
+    /** As in Kubernetes, probes check health rather than identity, so certificates are not verified. */
     private static SslContext anyCertificate() {
         try {
             return SslContextBuilder.forClient()

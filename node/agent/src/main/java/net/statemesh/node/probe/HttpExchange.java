@@ -41,20 +41,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One request and its answer over a connection of their own. Headers go out exactly as they are asked for, Host and Connection too. */
+/**
+ * Performs one HTTP request on its own connection. Custom headers override the defaults, including Host and Connection.
+ */
 final class HttpExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int MAX_LINE_BYTES = 64 << 10;
     private static final int MAX_HEAD_BYTES = 1 << 20;
-    /** Read, so that the server does not see a connection that breaks; more than that nobody needs. */
+    /** The body is read up to this size, so that the server does not see an aborted connection. */
     private static final int MAX_BODY_BYTES = 10 << 10;
-    /** Many programs and proxies know probes by how this begins. */
+    /** Many servers and proxies recognize probes by this prefix. */
     private static final String USER_AGENT = "kube-probe/1.33 statemesh";
 
-    /** A request without a body has no use for them; with them a server would wait for one. */
-    private static final List<CharSequence> OF_A_BODY =
+    /** These headers are removed, because they would make the server wait for a body. */
+    private static final List<CharSequence> BODY_HEADERS =
             List.of(HttpHeaderNames.CONTENT_LENGTH, HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderNames.TRAILER);
 
     private final EventLoopGroup loop;
@@ -65,7 +67,7 @@ final class HttpExchange {
         this.tls = tls;
     }
 
-    /** {@code location} as the server wrote it. */
+    /** The status and the raw Location header. */
     record Response(int status, Optional<String> location) {}
 
     Response get(URI url, List<HTTPHeader> headers, Duration timeout) throws IOException, InterruptedException {
@@ -122,7 +124,7 @@ final class HttpExchange {
         HttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
         HttpHeaders headers = request.headers();
         wanted.forEach(header -> headers.add(header.getName(), String.valueOf(header.getValue())));
-        OF_A_BODY.forEach(headers::remove);
+        BODY_HEADERS.forEach(headers::remove);
         unlessAsked(headers, HttpHeaderNames.HOST, url.getRawAuthority());
         unlessAsked(headers, HttpHeaderNames.USER_AGENT, USER_AGENT);
         unlessAsked(headers, HttpHeaderNames.ACCEPT, "*/*");

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.probe;
 
-/** What a probe decides about. */
+/** The kinds of Kubernetes probes. */
 public enum ProbeKind {
-    /** Whether the container has started; the other two wait for it. */
+    /** Decides whether the container has started. The other probes wait for it. */
     STARTUP,
-    /** Whether the container is restarted. */
+    /** Decides whether the container is restarted. */
     LIVENESS,
-    /** Whether the container receives traffic. */
+    /** Decides whether the container receives traffic. */
     READINESS
 }

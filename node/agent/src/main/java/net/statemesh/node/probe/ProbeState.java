@@ -7,35 +7,34 @@ import java.time.Instant;
 import net.statemesh.node.probe.Prober.Answer;
 
 /**
- * What one probe of one container has found so far. Pure: the time and the answers are handed in.
+ * The immutable state of one probe of one container. Callers supply the time and the results.
  *
- * @param outcome the verdict by the thresholds of the probe
- * @param streak how many answers in a row were like the last one
- * @param lastAnswer the last answer; meaningless while {@code streak} is 0
+ * @param outcome the verdict after applying the probe's thresholds
+ * @param streak the number of consecutive equal results
+ * @param lastAnswer the last result; meaningless while {@code streak} is 0
  * @param everSucceeded whether the outcome was ever a success
- * @param nextAt when to ask again
- * @param evidence what the last answer was, in words; empty while there is none
+ * @param nextAt when the probe is due again
+ * @param evidence a description of the last result; empty before the first
  */
 public record ProbeState(
         Outcome outcome, int streak, boolean lastAnswer, boolean everSucceeded, Instant nextAt, String evidence) {
     private static final int DEFAULT_PERIOD_SECONDS = 10;
     private static final int DEFAULT_FAILURE_THRESHOLD = 3;
-    /** Until a container was ready once, readiness is asked at growing intervals from this one up to its period. */
+    /** Until a container is first ready, its readiness interval grows from this value up to the probe's period. */
     private static final Duration WARM_UP = Duration.ofMillis(100);
 
-    /** So a container is found ready a twentieth later than it was, at most. */
+    /** At this rate, detection lags by about 5% of the startup time. */
     private static final double GROWTH = 1.05;
-    /** A command takes the processor from the program that is starting. */
+    /** Exec probes slow down faster, because they take CPU from the starting process. */
     private static final double GROWTH_FOR_COMMANDS = 2;
 
-    /** Verdict of a probe. */
     public enum Outcome {
         UNKNOWN,
         SUCCESS,
         FAILURE
     }
 
-    /** State of a probe that has not been asked yet. */
+    /** Returns the state before the first result. */
     public static ProbeState initial(ProbeKind kind, Probe probe, Instant containerStartedAt) {
         Outcome outcome = switch (kind) {
             case STARTUP -> Outcome.UNKNOWN;
@@ -51,7 +50,7 @@ public record ProbeState(
                 "");
     }
 
-    /** State of a probe whose last verdict before the agent's restart was a success. */
+    /** Returns the state of a probe that had succeeded before the agent restarted. */
     public static ProbeState adopted(Probe probe, Instant now) {
         return new ProbeState(Outcome.SUCCESS, 1, true, true, now, "");
     }
@@ -60,7 +59,7 @@ public record ProbeState(
         return answered(kind, probe, new Answer(success, ""), now);
     }
 
-    /** The state after one more answer at {@code now}. */
+    /** Returns the state after another result. */
     public ProbeState answered(ProbeKind kind, Probe probe, Answer answer, Instant now) {
         boolean success = answer.success();
         int newStreak = streak > 0 && lastAnswer == success ? streak + 1 : 1;
@@ -79,7 +78,7 @@ public record ProbeState(
                 answer.evidence());
     }
 
-    /** Of the many questions to a container that is starting, few are worth an event: a pod may have only so many. */
+    /** Thins out the Events of the frequent warm-up probes, because a pod's Events are rate-limited. */
     public boolean isWorthAnEvent(ProbeKind kind, Probe probe) {
         return kind != ProbeKind.READINESS
                 || everSucceeded

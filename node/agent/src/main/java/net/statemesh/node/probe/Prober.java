@@ -20,7 +20,7 @@ import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.cri.ContainerRuntime.ExecResult;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a container whether it is well. */
+/** Runs exec, HTTP, TCP and gRPC checks against a container. */
 public final class Prober {
     private static final int MAX_OUTPUT = 1_000;
     private static final int FIRST_GOOD = 200;
@@ -35,10 +35,10 @@ public final class Prober {
     }
 
     /**
-     * What a container answered.
+     * The result of one check.
      *
-     * @param warning a success that somebody should know about
-     * @param evidence what was seen, for the event that tells about a failure or a warning
+     * @param warning whether a success deserves a warning Event
+     * @param evidence a description for the Event
      */
     public record Answer(boolean success, boolean warning, String evidence) {
         public Answer(boolean success, String evidence) {
@@ -46,17 +46,17 @@ public final class Prober {
         }
     }
 
-    /** Asks once, within the probe's timeout. Over HTTP, status 200 to 399 is well. */
+    /** Runs a probe once, within its timeout. HTTP status 200 to 399 is a success. */
     public Answer ask(Probe probe, Container container, String containerId, String podIp) {
         return ask(probe, container, containerId, podIp, status -> status >= FIRST_GOOD && status < FIRST_BAD);
     }
 
-    /** Like {@link #ask} for a hook, which wants to be heard: over HTTP any answer is well, as kubelets have it. */
+    /** Runs a lifecycle hook. As in the kubelet, any HTTP status is a success. */
     public Answer tell(Probe hook, Container container, String containerId, String podIp) {
         return ask(hook, container, containerId, podIp, _ -> true);
     }
 
-    private Answer ask(Probe probe, Container container, String containerId, String podIp, IntPredicate well) {
+    private Answer ask(Probe probe, Container container, String containerId, String podIp, IntPredicate isSuccess) {
         Integer seconds = probe.getTimeoutSeconds();
         Duration timeout = Duration.ofSeconds(seconds == null || seconds < 1 ? 1 : seconds);
         if (probe.getExec() != null) {
@@ -69,7 +69,7 @@ public final class Prober {
                     port(get.getPort(), container),
                     podIp,
                     containerId,
-                    target -> http.get(url(get, target), get.getHttpHeaders(), well, timeout));
+                    target -> http.get(url(get, target), get.getHttpHeaders(), isSuccess, timeout));
         }
         if (probe.getTcpSocket() != null) {
             TCPSocketAction tcp = probe.getTcpSocket();
@@ -77,7 +77,7 @@ public final class Prober {
                     tcp.getHost(), port(tcp.getPort(), container), podIp, containerId, target -> tcp(target, timeout));
         }
         if (probe.getGrpc() != null && !podIp.isEmpty()) {
-            return GrpcAsk.check(
+            return GrpcProbe.check(
                     new InetSocketAddress(podIp, probe.getGrpc().getPort()),
                     Objects.requireNonNullElse(probe.getGrpc().getService(), ""),
                     timeout);
@@ -85,8 +85,8 @@ public final class Prober {
         return new Answer(false, "the probe has no exec, httpGet, tcpSocket or grpc");
     }
 
-    /** Asks whoever listens at an address. */
-    private interface Question {
+    /** A check that connects to an address. */
+    private interface NetworkCheck {
         Answer ask(Target target) throws ConnectException;
     }
 
@@ -97,15 +97,18 @@ public final class Prober {
         }
     }
 
-    /** {@code host} is the pod itself unless the probe names another; then its sockets may tell why nobody answers. */
+    /**
+     * Runs a check against {@code host}, which defaults to the pod. If the pod refuses the connection, its sockets may
+     * explain why.
+     */
     private static Answer connected(
-            @Nullable String host, int port, String podIp, String containerId, Question question) {
+            @Nullable String host, int port, String podIp, String containerId, NetworkCheck networkCheck) {
         Target target = new Target(host == null || host.isEmpty() ? podIp : host, port);
         try {
-            return question.ask(target);
+            return networkCheck.ask(target);
         } catch (ConnectException e) {
             String hint = target.host().equals(podIp)
-                    ? Listeners.hint(containerId, port).map(text -> "; " + text).orElse("")
+                    ? ListeningSockets.hint(containerId, port).map(text -> "; " + text).orElse("")
                     : "";
             return new Answer(false, "connection to " + target + " refused" + hint);
         }
@@ -141,7 +144,7 @@ public final class Prober {
         }
     }
 
-    /** A number, or the name of one of the container's ports; 0 when there is none of this name. */
+    /** Resolves a port number or name. An unknown name yields 0. */
     static int port(IntOrString port, Container container) {
         if (port.getStrVal() == null) {
             return port.getIntVal();

@@ -4,13 +4,13 @@ package net.statemesh.node.probe;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Addresses as people and servers write them, made fit for a request (RFC 3986, 2.1). */
+/** Escapes URLs from pod specs and Location headers (RFC 3986, section 2.1). */
 final class UrlText {
     private static final String ALLOWED = "-._~!$&'()*+,;=:@/?[]";
 
     private UrlText() {}
 
-    /** What may not stand in an address is percent-encoded; what is encoded already stays; a fragment is never sent. */
+    /** Percent-encodes illegal characters, keeps existing escapes, and drops the fragment. */
     static String escaped(String text) {
         int fragment = text.indexOf('#');
         byte[] bytes = (fragment < 0 ? text : text.substring(0, fragment)).getBytes(StandardCharsets.UTF_8);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Startup, liveness and readiness probes: pure state, and the calls that ask. */
+/** Startup, liveness and readiness probes: their state, and the checks that they run. */
 @NullMarked
 package net.statemesh.node.probe;
 

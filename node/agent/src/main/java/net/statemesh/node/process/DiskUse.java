@@ -13,17 +13,17 @@ import net.statemesh.machine.SystemProgram;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What folders take on disk, by {@code du}: blocks and not lengths, so that holes in files and second names do not count. */
+/** Measures folders with {@code du}. It counts blocks, so holes in sparse files and extra hard links do not count. */
 public final class DiskUse {
     private static final Logger LOG = LoggerFactory.getLogger(DiskUse.class);
     private static final long KIB = 1_024;
     private static final Duration LIMIT = Duration.ofHours(1);
-    /** More than a line for every folder that a node can have. */
+    /** Enough for one line per folder on any node. */
     private static final int MAX_OUTPUT_BYTES = 1 << 24;
 
     private DiskUse() {}
 
-    /** Bytes by folder, in whole KiB; what does not exist has none. Takes as long as there are files. */
+    /** Returns the bytes of each existing folder, in whole KiB. The time grows with the number of files. */
     public static Map<Path, Long> bytes(List<Path> folders) {
         List<Path> there = folders.stream().filter(Files::isDirectory).toList();
         Map<Path, Long> sizes = new HashMap<>();
@@ -33,7 +33,7 @@ public final class DiskUse {
         List<String> command = new ArrayList<>(List.of("du", "-skx", "--"));
         there.forEach(folder -> command.add(folder.toString()));
         try {
-            // files that go while it looks make it complain and end badly; what it counted is right all the same
+            // The exit code is ignored: du fails when files vanish during the scan, but its totals are still valid.
             SystemProgram.Result du = SystemProgram.of(
                             new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD))
                     .limit(LIMIT)

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** By what a machine and its current run are told apart; empty where the system has no such file. */
+/** Reads the machine ID and the boot ID. Each is empty if its file is missing. */
 public final class MachineIds {
     private MachineIds() {}
 

@@ -16,9 +16,9 @@ import net.statemesh.node.AgentConfig;
 import net.statemesh.node.preflight.Capabilities;
 import net.statemesh.node.preflight.Kvm;
 
-/** What a node tells the zone about itself: labels to select by, all capabilities as JSON, capacity. Pure. */
+/** Builds a node's labels, annotations and capacity from its capabilities. */
 public final class NodeDescription {
-    /** Annotation with all of {@link Capabilities} as one JSON document. */
+    /** The annotation that holds the {@link Capabilities} as JSON. */
     public static final String CAPABILITIES = ApiGroup.GROUP + "/capabilities";
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -27,7 +27,7 @@ public final class NodeDescription {
 
     private NodeDescription() {}
 
-    /** Labels by which pods choose their node; those of the configuration win. */
+    /** Returns the node's labels. Configured labels override detected ones. */
     public static Map<String, String> labels(AgentConfig config, Capabilities found) {
         Map<String, String> labels = new HashMap<>(hardwareLabels(found));
         labels.put(Labels.HOSTNAME, config.nodeName());
@@ -38,7 +38,6 @@ public final class NodeDescription {
         return labels;
     }
 
-    /** The labels that describe the machine itself. */
     public static Map<String, String> hardwareLabels(Capabilities found) {
         Map<String, String> labels = new HashMap<>();
         labels.put(Labels.NODE_CLASS, found.nodeClass().toString());
@@ -60,7 +59,6 @@ public final class NodeDescription {
         }
     }
 
-    /** What pods may use of the node, by resource. */
     public static Map<String, Quantity> capacity(AgentConfig config, Capabilities found) {
         long cpuMillis = config.cpuMillis() == null ? (long) found.cores() * MILLIS_PER_CORE : config.cpuMillis();
         long memory = config.memoryBytes() == null ? found.memoryBytes() : config.memoryBytes();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What does not change about a node while its agent runs.
+ * The properties of a node that stay constant while its agent runs.
  *
  * @param annotations for example the capabilities as JSON
  * @param capacity by resource name

@@ -4,7 +4,7 @@ package net.statemesh.node.registration;
 import java.util.Optional;
 
 /**
- * What may change about a node.
+ * The changing conditions of a node.
  *
  * @param runtimeTrouble why it cannot run pods; empty when it can
  */

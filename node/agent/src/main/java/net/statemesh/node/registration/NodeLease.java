@@ -12,7 +12,7 @@ import java.util.Set;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.node.kube.NodeApi;
 
-/** Renews the Lease of this node: the heartbeat by which others know that it lives. */
+/** Renews this node's Kubernetes Lease, which is its heartbeat in the API. */
 public final class NodeLease implements AutoCloseable {
     private static final Duration RENEW = Duration.ofSeconds(10);
     private static final int DURATION_SECONDS = 40;

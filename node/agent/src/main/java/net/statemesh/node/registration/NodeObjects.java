@@ -16,7 +16,7 @@ import net.statemesh.api.NodeAgent;
 import net.statemesh.api.Reason;
 import org.jspecify.annotations.Nullable;
 
-/** The Node object out of what the agent knows. Pure. */
+/** Builds the Node object and its status. */
 final class NodeObjects {
     private NodeObjects() {}
 
@@ -35,7 +35,7 @@ final class NodeObjects {
                 .build();
     }
 
-    /** {@code previous} keeps the times at which conditions last changed. */
+    /** Unchanged conditions keep their timestamps from {@code previous}. */
     static NodeStatus status(NodeFacts facts, NodeHealth health, @Nullable NodeStatus previous, Instant now) {
         boolean ready = health.runtimeTrouble().isEmpty();
         boolean enforces = facts.policyFailure().isEmpty();

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.cri.ContainerRuntime;
 
-/** Finds out how the node is. */
+/** Checks the runtime's readiness, memory pressure and disk pressure. */
 public final class NodeProbe implements Supplier<NodeHealth> {
     private static final long MIN_MEMORY_BYTES = 100L << 20;
     private static final double MIN_DISK_SHARE = 0.05;

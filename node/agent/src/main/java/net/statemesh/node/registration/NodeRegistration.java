@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Registers the node as soon as the API answers, and writes its status whenever its health changed. */
+/** Registers the node as soon as the API server responds, and updates its status when its health changes. */
 public final class NodeRegistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
     private static final int NOT_FOUND = 404;
@@ -46,7 +46,7 @@ public final class NodeRegistration implements AutoCloseable {
             try {
                 api.patchNodeStatus(NodeObjects.node(facts, status));
             } catch (KubernetesClientException e) {
-                // somebody deleted the Node while this agent lives: the next turn makes it again
+                // If the Node was deleted, the next round registers it again.
                 registered = e.getCode() != NOT_FOUND;
                 throw e;
             }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The Node object and its Lease: who this node is, what it has, and that it lives. */
+/** Maintains the Node object and its Lease. */
 @NullMarked
 package net.statemesh.node.registration;
 

@@ -8,9 +8,9 @@ import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** Who is at the other end of a mutually authenticated connection. */
+/** Identifies the client of a mutual TLS connection. */
 final class ClientName {
-    /** The only one whom the kubelet API serves. */
+    /** The only client that the kubelet API serves. */
     static final String API_SERVER = "statemesh:api-server";
 
     private ClientName() {}
@@ -24,7 +24,7 @@ final class ClientName {
         }
     }
 
-    /** Common name of an X.500 name (RFC 4514); empty when it has none. */
+    /** Returns the common name of an X.500 name (RFC 4514), or an empty string. */
     static String commonName(String distinguishedName) {
         try {
             return new LdapName(distinguishedName)

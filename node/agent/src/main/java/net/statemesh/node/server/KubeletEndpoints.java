@@ -16,7 +16,7 @@ import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.pod.PodWorkers;
 import net.statemesh.node.state.PodPaths;
 
-/** What each path of the kubelet API answers. */
+/** Routes the requests of the kubelet API. */
 public final class KubeletEndpoints {
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -29,10 +29,10 @@ public final class KubeletEndpoints {
     private final ObjectMapper json = new ObjectMapper();
 
     /**
-     * All of them.
+     * Creates the endpoints.
      *
-     * @param summary measures what the node and its pods use, for {@code /stats/summary}
-     * @param metrics of the agent itself
+     * @param summary measures resource usage for {@code /stats/summary}
+     * @param metrics the agent's own metrics
      */
     public KubeletEndpoints(
             PodWorkers pods, PodPaths paths, ContainerRuntime runtime, Supplier<Object> summary, Metrics metrics) {
@@ -43,24 +43,24 @@ public final class KubeletEndpoints {
         this.metrics = metrics;
     }
 
-    void serve(RequestHead head, Answer answer) throws IOException, InterruptedException {
+    void serve(RequestHead head, ResponseWriter response) throws IOException, InterruptedException {
         String first = head.parts().isEmpty() ? "" : head.parts().getFirst();
         try {
             switch (first) {
-                case "healthz" -> answer.send(200, TEXT, "ok");
-                case "pods" -> answer.send(200, JSON, podList());
-                case "metrics" -> answer.send(200, Metrics.TYPE, metrics.text());
-                case "stats" -> answer.send(200, JSON, json(summary.get()));
-                case "containerLogs" -> logs.serve(head, answer);
-                case "exec", "attach", "portForward" -> streams.serve(first, head, answer);
-                default -> answer.send(404, TEXT, "no such path: " + head.path() + "\n");
+                case "healthz" -> response.send(200, TEXT, "ok");
+                case "pods" -> response.send(200, JSON, podList());
+                case "metrics" -> response.send(200, Metrics.TYPE, metrics.text());
+                case "stats" -> response.send(200, JSON, json(summary.get()));
+                case "containerLogs" -> logs.serve(head, response);
+                case "exec", "attach", "portForward" -> streams.serve(first, head, response);
+                default -> response.send(404, TEXT, "no such path: " + head.path() + "\n");
             }
         } catch (NotFound e) {
-            answer.send(404, TEXT, e.getMessage() + "\n");
+            response.send(404, TEXT, e.getMessage() + "\n");
         } catch (BadRequest e) {
-            answer.send(400, TEXT, e.getMessage() + "\n");
+            response.send(400, TEXT, e.getMessage() + "\n");
         } catch (StateMeshException e) {
-            answer.fail(e.sentence());
+            response.fail(e.sentence());
         }
     }
 
@@ -77,13 +77,13 @@ public final class KubeletEndpoints {
         }
     }
 
-    /** The pod and container of a path {@code /verb/NAMESPACE/POD[/UID]/CONTAINER}. */
+    /** Finds the pod of a path {@code /verb/NAMESPACE/POD[/UID]/CONTAINER}. */
     static Optional<Pod> pod(PodWorkers pods, RequestHead head) {
         List<String> parts = head.parts();
         return parts.size() < 3 ? Optional.empty() : pods.find(parts.get(1), parts.get(2));
     }
 
-    /** Something in the path does not exist. */
+    /** Results in status 404. */
     static final class NotFound extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -92,7 +92,7 @@ public final class KubeletEndpoints {
         }
     }
 
-    /** A parameter makes no sense. */
+    /** Results in status 400. */
     static final class BadRequest extends IOException {
         private static final long serialVersionUID = 1;
 

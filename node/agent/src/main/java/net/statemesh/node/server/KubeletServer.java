@@ -48,9 +48,9 @@ public final class KubeletServer implements AutoCloseable {
     private final Channel listener;
 
     /**
-     * Where to listen, and by which certificates.
+     * The listen address and TLS files.
      *
-     * @param port 0: a free one
+     * @param port 0 selects a free port
      * @param clientCa signs the API server's client certificate
      */
     public record Binding(String address, int port, Path certificate, Path key, Path clientCa) {}
@@ -82,7 +82,7 @@ public final class KubeletServer implements AutoCloseable {
         this.listener = bound.channel();
     }
 
-    /** Listens; fails with a clear error when the port is taken or the certificate is of no use. */
+    /** Starts listening. It throws if the port is in use or the certificate is unusable. */
     public static KubeletServer open(Binding binding, KubeletEndpoints endpoints) {
         return new KubeletServer(binding, endpoints);
     }

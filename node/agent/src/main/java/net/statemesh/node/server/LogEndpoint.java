@@ -23,7 +23,7 @@ import net.statemesh.node.server.KubeletEndpoints.NotFound;
 import net.statemesh.node.state.PodPaths;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /containerLogs/NAMESPACE/POD/CONTAINER}. */
+/** Serves {@code /containerLogs/NAMESPACE/POD/CONTAINER}. */
 final class LogEndpoint {
     private static final int MAX_READERS = 128;
 
@@ -36,7 +36,7 @@ final class LogEndpoint {
         this.paths = paths;
     }
 
-    void serve(RequestHead head, Answer answer) throws IOException, InterruptedException {
+    void serve(RequestHead head, ResponseWriter response) throws IOException, InterruptedException {
         if (head.parts().size() != 4) {
             throw new NotFound("expected /containerLogs/NAMESPACE/POD/CONTAINER");
         }
@@ -48,21 +48,21 @@ final class LogEndpoint {
         int attempt = attempt(pod, container, head.flag("previous"));
         Path log = paths.logs(pod).resolve(PodPaths.log(container, attempt));
         if (!readers.tryAcquire()) {
-            answer.send(429, "text/plain", MAX_READERS + " logs are being read already; try again later\n");
+            response.send(429, "text/plain", MAX_READERS + " logs are being read already; try again later\n");
             return;
         }
         try {
-            answer.begin("text/plain; charset=utf-8");
+            response.begin("text/plain; charset=utf-8");
             new LogReader(options, bytes -> {
                         try {
-                            answer.piece(bytes);
+                            response.piece(bytes);
                         } catch (InterruptedException e) {
                             Thread.currentThread().interrupt();
                             throw new IOException(e);
                         }
                     })
-                    .read(log, () -> answer.channel().isActive() && mayWrite(pod, container, attempt));
-            answer.end();
+                    .read(log, () -> response.channel().isActive() && mayWrite(pod, container, attempt));
+            response.end();
         } finally {
             readers.release();
         }
@@ -73,7 +73,7 @@ final class LogEndpoint {
                 .anyMatch(c -> c.attempt() == attempt && !c.exited());
     }
 
-    /** Attempt whose log is meant: the newest that has one, or the one before it. */
+    /** Returns the newest attempt that has a log, or the previous one. */
     private int attempt(Pod pod, String container, boolean previous) throws IOException {
         boolean known = Stream.concat(
                         pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())

@@ -12,7 +12,10 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets the API server in, nobody else, and answers one request after the other. */
+/**
+ * Serves one connection's requests, one at a time on virtual threads. Every client except the API server gets status
+ * 403.
+ */
 final class RequestHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
@@ -47,30 +50,30 @@ final class RequestHandler extends ChannelInboundHandlerAdapter {
                 return;
             }
             busy = true;
-            Answer answer = new Answer(context, writability, () -> busy = false);
+            ResponseWriter response = new ResponseWriter(context, writability, () -> busy = false);
             if (!admitted) {
-                answer.send(403, "text/plain", "only the API server may call this endpoint\n");
+                response.send(403, "text/plain", "only the API server may call this endpoint\n");
                 return;
             }
             RequestHead head = RequestHead.of(request);
-            Thread.ofVirtual().name("kubelet-api " + head.path()).start(() -> serve(head, answer));
+            Thread.ofVirtual().name("kubelet-api " + head.path()).start(() -> serve(head, response));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void serve(RequestHead head, Answer answer) {
+    private void serve(RequestHead head, ResponseWriter response) {
         try {
-            endpoints.serve(head, answer);
+            endpoints.serve(head, response);
         } catch (IOException e) {
             LOG.debug("path={} the client is gone", head.path(), e);
-            answer.abort();
+            response.abort();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            answer.abort();
+            response.abort();
         } catch (RuntimeException e) {
             LOG.warn("path={} failed", head.path(), e);
-            answer.fail(String.valueOf(e.getMessage()));
+            response.fail(String.valueOf(e.getMessage()));
         }
     }
 

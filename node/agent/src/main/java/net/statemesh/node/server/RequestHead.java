@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A request without its body.
+ * A request's method, path, query and headers.
  *
- * @param parts of the path, decoded
+ * @param parts the decoded path segments
  */
 record RequestHead(
         String method,
@@ -34,7 +34,7 @@ record RequestHead(
         return query.getOrDefault(name, List.of()).stream().findFirst();
     }
 
-    /** {@code true} or {@code 1}. */
+    /** Returns whether any of these parameters is {@code true} or {@code 1}. */
     boolean flag(String... names) {
         return Stream.of(names).flatMap(n -> parameter(n).stream()).anyMatch(v -> v.equals("true") || v.equals("1"));
     }

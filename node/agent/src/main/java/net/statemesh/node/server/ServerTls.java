@@ -18,7 +18,7 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.node.NodeErrors;
 import org.jspecify.annotations.Nullable;
 
-/** TLS settings of the kubelet API. A renewed certificate is used from the next connection on. */
+/** The TLS configuration of the kubelet API. New connections use a renewed certificate. */
 final class ServerTls {
     private final Path certificate;
     private final Path key;
@@ -32,7 +32,6 @@ final class ServerTls {
         this.clientCa = clientCa;
     }
 
-    /** The context for a new connection. */
     synchronized SslContext context() {
         try {
             FileTime writtenAt = Files.getLastModifiedTime(certificate);

@@ -14,7 +14,10 @@ import net.statemesh.node.server.KubeletEndpoints.BadRequest;
 import net.statemesh.node.server.KubeletEndpoints.NotFound;
 import net.statemesh.node.streaming.Sessions;
 
-/** {@code /exec}, {@code /attach} and {@code /portForward}: the runtime's streaming server does the talking, we join the ends. */
+/**
+ * Serves {@code /exec}, {@code /attach} and {@code /portForward} by proxying the connection to the runtime's streaming
+ * server.
+ */
 final class StreamEndpoint {
     private static final int MAX_PORT = 65_535;
 
@@ -27,7 +30,7 @@ final class StreamEndpoint {
         this.runtime = runtime;
     }
 
-    void serve(String verb, RequestHead head, Answer answer) throws IOException, InterruptedException {
+    void serve(String verb, RequestHead head, ResponseWriter response) throws IOException, InterruptedException {
         Pod pod = KubeletEndpoints.pod(pods, head)
                 .orElseThrow(() -> new NotFound("no such pod on this node: " + head.path()));
         if (head.header("Upgrade").isEmpty()) {
@@ -39,8 +42,8 @@ final class StreamEndpoint {
             case "attach" -> runtime.attachUrl(container(view, head), streams(head));
             default -> runtime.portForwardUrl(sandbox(view, head), ports(head));
         };
-        if (!sessions.join(answer.context(), head.method(), url, head.headers())) {
-            answer.send(429, "text/plain", "too many interactive sessions on this node; try again later\n");
+        if (!sessions.join(response.context(), head.method(), url, head.headers())) {
+            response.send(429, "text/plain", "too many interactive sessions on this node; try again later\n");
         }
     }
 
@@ -80,7 +83,7 @@ final class StreamEndpoint {
         return new Streams(stdin, stdout, stderr, tty);
     }
 
-    /** Ports may also come later, within the forwarding protocol. */
+    /** The list may be empty, because the forwarding protocol can also name ports later. */
     private static List<Integer> ports(RequestHead head) throws BadRequest {
         List<String> texts = Stream.of("port", "ports")
                 .flatMap(name -> head.query().getOrDefault(name, List.of()).stream())

@@ -4,7 +4,7 @@ package net.statemesh.node.server;
 import io.netty.channel.Channel;
 import java.io.IOException;
 
-/** Lets a blocking writer wait until a channel takes more. */
+/** Blocks a writer until its channel is writable or closed. */
 final class Writability {
     private static final long LOOK_AGAIN_MILLIS = 1_000;
 

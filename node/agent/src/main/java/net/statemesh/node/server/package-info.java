@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The kubelet API: HTTPS with mutual authentication, for the API server alone. */
+/** The kubelet API, served over mutual TLS to the API server only. */
 @NullMarked
 package net.statemesh.node.server;
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The pods of this node on disk, so that an agent that restarts while the API is away knows what to look after. */
+/** Saves this node's pods to disk, so that an agent can resume them while the API server is unavailable. */
 public final class Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
 
@@ -25,7 +25,7 @@ public final class Checkpoints {
         this.paths = paths;
     }
 
-    /** Replaces the checkpoint of a pod. It goes with the folder of the pod. */
+    /** Replaces a pod's checkpoint, which is later deleted with the pod's folder. */
     public void save(Pod pod) {
         String uid = pod.getMetadata().getUid();
         PrivateFiles.directory(paths.pod(uid));
@@ -36,7 +36,7 @@ public final class Checkpoints {
         }
     }
 
-    /** All pods; one whose checkpoint cannot be read is left out, its containers are found again when the API is back. */
+    /** Loads all readable checkpoints. Other pods are recovered when the API server is available again. */
     public List<Pod> load() {
         List<Pod> pods = new ArrayList<>();
         try (Stream<Path> folders = Files.list(PrivateFiles.directory(paths.pods()))) {

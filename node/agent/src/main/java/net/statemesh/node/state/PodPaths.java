@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 
-/** Where things of pods lie below the agent's state directory. */
+/** The layout of the agent's state directory. */
 public record PodPaths(Path stateDirectory) {
-    /** Where CSI drivers have their sockets, as {@code DRIVER.sock}. Below the state directory the path could be too long for one. */
+    /**
+     * Holds the sockets of CSI drivers as {@code DRIVER.sock}. A path in the state directory could be too long for a
+     * socket.
+     */
     public static final Path PLUGINS = Path.of("/run/statemesh-plugins");
 
-    /** One folder per pod uid: checkpoint, volumes, hosts file, termination messages. */
+    /** Has one folder per pod UID, with its checkpoint, volumes, hosts file and termination messages. */
     public Path pods() {
         return stateDirectory.resolve("pods");
     }
@@ -35,17 +38,17 @@ public record PodPaths(Path stateDirectory) {
         return pod(uid).resolve("containers").resolve(container).resolve(attempt + ".message");
     }
 
-    /** One folder per PersistentVolume. Not below those of pods, which are removed with all that is in them. */
+    /** Has one folder per PersistentVolume. It is outside the pod folders, because those are deleted recursively. */
     public Path claimed() {
         return stateDirectory.resolve("claimed");
     }
 
-    /** Where parts of a pod's volumes are mounted. */
+    /** Holds the mount points of a pod's subPath mounts. */
     public Path subPaths(String podUid) {
         return claimed().resolveSibling("subpaths").resolve(podUid);
     }
 
-    /** One folder per pod, named as the kubelet names them. */
+    /** Has one folder per pod, named as by the kubelet. */
     public Path logs() {
         return stateDirectory.resolve("logs");
     }
@@ -55,7 +58,7 @@ public record PodPaths(Path stateDirectory) {
         return logs().resolve(meta.getNamespace() + "_" + meta.getName() + "_" + meta.getUid());
     }
 
-    /** Log of one container, relative to the pod's log folder. */
+    /** Returns a container's log path, relative to the pod's log folder. */
     public static String log(String container, int attempt) {
         return container + "/" + attempt + ".log";
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the agent keeps on disk. */
+/** The agent's state on disk. */
 @NullMarked
 package net.statemesh.node.state;
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 
-/** Joins an upgraded connection of a client with the runtime's streaming server: bytes go through as they are. */
+/** Splices a client's upgraded connection to the runtime's streaming server, passing bytes through unchanged. */
 public final class Sessions {
     private static final int MAX_SESSIONS = 64;
     private static final int CONNECT_MILLIS = 5_000;
@@ -30,11 +30,10 @@ public final class Sessions {
     private final Semaphore free = new Semaphore(MAX_SESSIONS);
 
     /**
-     * Connects to {@code url} and passes the request on; from then on the connection belongs to the session. False when there are
-     * too many sessions already.
+     * Forwards the request to {@code url} and takes over the connection. Returns false at the session limit.
      *
-     * @param client the handler that received the request; everything behind the HTTP codec gives way
-     * @param headers of the client's request, Upgrade among them
+     * @param client the handler that received the request; it is removed together with the HTTP codec
+     * @param headers the request's headers, including Upgrade
      */
     public boolean join(
             ChannelHandlerContext client, String method, String url, List<Map.Entry<String, String>> headers)

@@ -10,7 +10,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One direction of a session: reads from its channel only as fast as the other one takes it. */
+/** Copies one direction of a session. It reads only as fast as the other channel accepts data. */
 final class Splice extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Splice.class);
 

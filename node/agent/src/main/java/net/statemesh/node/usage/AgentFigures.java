@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.pod.PodWorkers;
 
-/** What runs on a node, under the names that Kubernetes' own agent has for it. */
+/** Exports pod and container counts under the kubelet's metric names. */
 public final class AgentFigures implements MeterBinder {
     private final PodWorkers pods;
 
@@ -18,14 +18,14 @@ public final class AgentFigures implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("kubelet.desired.pods", pods, all -> all.all().size())
-                .description("Pods that are placed here")
+                .description("Pods bound to this node")
                 .register(registry);
         Gauge.builder("kubelet.running.pods", pods, AgentFigures::runningPods)
-                .description("Pods with a container that runs")
+                .description("Pods with a running container")
                 .register(registry);
         Gauge.builder("kubelet.running.containers", pods, AgentFigures::runningContainers)
                 .tag("container_state", "running")
-                .description("Containers that run")
+                .description("Running containers")
                 .register(registry);
     }
 

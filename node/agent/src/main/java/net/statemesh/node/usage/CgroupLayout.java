@@ -9,24 +9,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How this machine mounts its control groups.
+ * The cgroup mounts of this machine.
  *
- * @param unified one hierarchy of version 2; otherwise one per controller, or a mix of both, which container runtimes treat the
- *     same way
+ * @param unified true for cgroup v2; false for v1 and hybrid layouts, which container runtimes treat alike
  */
 public record CgroupLayout(Path root, boolean unified) {
-    /** Looks at what is mounted, normally below {@code /sys/fs/cgroup}. */
+    /** Detects the layout below {@code root}, normally {@code /sys/fs/cgroup}. */
     public static CgroupLayout detect(Path root) {
         return new CgroupLayout(root, Files.exists(root.resolve("cgroup.controllers")));
     }
 
-    /** Folder of a group for one controller. */
+    /** Returns a cgroup's folder for one controller. */
     public Path group(String controller, String path) {
         Path hierarchy = unified ? root : root.resolve(controller);
         return hierarchy.resolve(path.startsWith("/") ? path.substring(1) : path);
     }
 
-    /** Folders of a group in all hierarchies, whether they exist or not. */
+    /** Returns a cgroup's folders in all hierarchies, whether or not they exist. */
     public List<Path> everywhere(String path) {
         String relative = path.startsWith("/") ? path.substring(1) : path;
         if (unified) {

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a control group has used.
+ * The resource usage of a cgroup.
  *
- * @param cpuNanos CPU time since the group was made
- * @param memoryBytes memory charged to the group
- * @param workingSetBytes of it, what cannot be taken back without harm
+ * @param cpuNanos the CPU time since its creation
+ * @param memoryBytes the memory charged to it
+ * @param workingSetBytes that memory without inactive file pages
  */
 record CgroupUsage(long cpuNanos, long memoryBytes, long workingSetBytes) {
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Reads a group; empty when it does not exist. */
+    /** Returns empty if the cgroup does not exist. */
     static Optional<CgroupUsage> read(CgroupLayout layout, String path) {
         try {
             return Optional.of(layout.unified() ? version2(layout.group("", path)) : version1(layout, path));
@@ -45,7 +45,7 @@ record CgroupUsage(long cpuNanos, long memoryBytes, long workingSetBytes) {
         return Long.parseLong(Files.readString(file).strip());
     }
 
-    /** Value of the line {@code name value}; 0 when there is none. */
+    /** Returns the value of the line {@code name value}, or 0 if there is none. */
     static long field(Path file, String name) throws IOException {
         return field(Files.readAllLines(file), name);
     }

@@ -7,9 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Groups as folders and their settings as files: the kernel makes and checks them, nobody else can. */
+/** Access to the cgroup file system. Only the kernel can create control files, so tests replace this interface. */
 interface ControlFiles {
-    /** The control group file system of this machine. */
     ControlFiles KERNEL = new ControlFiles() {
         @Override
         public void make(Path group) throws IOException {
@@ -22,9 +21,9 @@ interface ControlFiles {
         }
     };
 
-    /** Harmless when the group is there. */
+    /** Creates a cgroup unless it exists. */
     void make(Path group) throws IOException;
 
-    /** Fails when there is no such file, or the kernel does not take the value. */
+    /** Throws if the file is missing or the kernel rejects the value. */
     void write(Path file, String value) throws IOException;
 }

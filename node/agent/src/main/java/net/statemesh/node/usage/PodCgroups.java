@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One control group per pod below the node's own: holds the pod as a whole to what its containers may use together. */
+/** Creates one cgroup per pod below the node's cgroup, which enforces the combined limits of the pod's containers. */
 public final class PodCgroups {
     private static final Logger LOG = LoggerFactory.getLogger(PodCgroups.class);
     private static final long MAX_WEIGHT = 10_000;
     private static final long MAX_SHARES = 262_144;
-    /** Processes and threads of one pod: a fork bomb ends there and not with the machine's last process id. */
+    /** Limits a pod's processes and threads, so that a fork bomb cannot exhaust the machine's PIDs. */
     static final long MAX_PIDS_PER_POD = 4_096;
-    /** All pods of a node together get one in so many of the machine's process ids. */
+    /** The node's pods together get the machine's PID limit divided by this. */
     private static final long PIDS_SHARE = 4;
 
     private static final Path PID_MAX = Path.of("/proc/sys/kernel/pid_max");
     private static final long SMALLEST_PID_MAX = 32_768;
     private static final int MAX_NUMBER_BYTES = 32;
 
-    /** What pods are held to; in version 2 a group has the files of a controller only when the group above hands it on. */
+    /** In cgroup v2, a controller is available only if the parent enables it in {@code cgroup.subtree_control}. */
     private static final Set<String> CONTROLLERS = new TreeSet<>(Set.of("cpu", "memory", "pids"));
 
     private final CgroupLayout layout;
@@ -52,12 +52,11 @@ public final class PodCgroups {
         this.files = files;
     }
 
-    /** Path of the group of all pods below each hierarchy. */
     String parent() {
         return parent;
     }
 
-    /** Path of the pod's group below each hierarchy. */
+    /** Returns the pod's cgroup path below each hierarchy. */
     public String path(Pod pod) {
         return path(pod.getMetadata().getUid());
     }
@@ -66,12 +65,12 @@ public final class PodCgroups {
         return parent + "/pod" + podUid;
     }
 
-    /** Makes the group with the pod's limits; the runtime makes what is missing in hierarchies without limits. */
+    /** Creates the pod's cgroup with its limits. The runtime creates it in the remaining hierarchies. */
     public void create(Pod pod) {
         Resources.Limits limits = Resources.ofPod(pod.getSpec());
         String path = path(pod);
         if (layout.unified()) {
-            handDown(parent);
+            enableAlong(parent);
         }
         write(make(layout.group("pids", parent)), "pids.max", String.valueOf(pidMax() / PIDS_SHARE));
         write(make(layout.group("pids", path)), "pids.max", String.valueOf(MAX_PIDS_PER_POD));
@@ -105,10 +104,10 @@ public final class PodCgroups {
     }
 
     /**
-     * Makes the groups of a path, each of which hands the controllers on to those below it. They stay on as long as the groups are
-     * there: the kernel lets nobody, systemd included, take a controller away that a group further down hands on.
+     * Creates the cgroups along a path and enables the controllers in each. They then stay enabled, because the kernel
+     * does not let even systemd disable a controller that a descendant enables.
      */
-    private void handDown(String path) {
+    private void enableAlong(String path) {
         Path group = layout.root();
         enable(group);
         for (Path part : Path.of(path.substring(1))) {
@@ -117,7 +116,7 @@ public final class PodCgroups {
         }
     }
 
-    /** One by one: the kernel takes all controllers of a line or none. */
+    /** Enables the controllers one by one, because the kernel applies a write entirely or not at all. */
     private void enable(Path group) {
         Set<String> missing = words(group.resolve("cgroup.controllers"));
         missing.retainAll(CONTROLLERS);
@@ -134,13 +133,13 @@ public final class PodCgroups {
         }
     }
 
-    /** Removes the group, which has no processes any more, from every hierarchy. */
+    /** Removes the pod's cgroup, which must have no processes, from every hierarchy. */
     public void remove(Pod pod) {
         layout.everywhere(path(pod)).forEach(PodCgroups::removeGroups);
     }
 
     private static long pidMax() {
-        // in one read: the kernel gives a number in the first one only, cut to its size
+        // The kernel returns the number only in the first read, so the buffer must hold all of it.
         try (InputStream number = Files.newInputStream(PID_MAX)) {
             return Long.parseLong(new String(number.readNBytes(MAX_NUMBER_BYTES), StandardCharsets.US_ASCII).strip());
         } catch (IOException | NumberFormatException e) {
@@ -149,7 +148,7 @@ public final class PodCgroups {
         }
     }
 
-    /** Version 1 shares 2 to 262144 as version 2 weights 1 to 10000, the way runc converts them. */
+    /** Converts v1 shares (2 to 262144) to v2 weights (1 to 10000), as runc does. */
     private static long weight(long shares) {
         return 1 + (Math.min(shares, MAX_SHARES) - 2) * (MAX_WEIGHT - 1) / (MAX_SHARES - 2);
     }
@@ -163,7 +162,7 @@ public final class PodCgroups {
         }
     }
 
-    /** Control files of controllers that the machine does not have are absent; that is no reason to refuse a pod. */
+    /** Only logs a failure, because a missing controller is not a reason to reject a pod. */
     private void write(Path group, String file, String value) {
         try {
             files.write(group.resolve(file), value);
@@ -172,7 +171,7 @@ public final class PodCgroups {
         }
     }
 
-    /** Only folders can be removed from a cgroup file system; their control files go with them. */
+    /** Removes only the folders. Control files cannot be deleted, and disappear with their cgroup. */
     private static void removeGroups(Path root) {
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -189,7 +188,7 @@ public final class PodCgroups {
                 }
             });
         } catch (NoSuchFileException e) {
-            // never made in this hierarchy
+            // It was never created in this hierarchy.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

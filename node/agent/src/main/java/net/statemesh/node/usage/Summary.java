@@ -5,13 +5,12 @@ import java.util.List;
 import net.statemesh.datapath.kernel.Traffic;
 import org.jspecify.annotations.Nullable;
 
-/** What a node and its pods use, in the form of the kubelet's {@code /stats/summary}. */
+/** The resource usage of a node and its pods, in the format of the kubelet's {@code /stats/summary}. */
 public record Summary(NodeStats node, List<PodStats> pods) {
 
-    /** The node: the sum over its pods' parent group. */
+    /** The usage of the parent cgroup of all pods. */
     public record NodeStats(String nodeName, CpuStats cpu, MemoryStats memory) {}
 
-    /** One pod with its containers. */
     public record PodStats(
             PodReference podRef,
             CpuStats cpu,
@@ -24,18 +23,18 @@ public record Summary(NodeStats node, List<PodStats> pods) {
     public record ContainerStats(String name, CpuStats cpu, MemoryStats memory) {}
 
     /**
-     * CPU.
+     * CPU usage.
      *
-     * @param time when it was measured, RFC 3339
-     * @param usageNanoCores nanoseconds of CPU time per second, since the measurement before
-     * @param usageCoreNanoSeconds CPU time in all
+     * @param time the time of the sample, in RFC 3339
+     * @param usageNanoCores nanoseconds of CPU time per second since the previous sample
+     * @param usageCoreNanoSeconds the cumulative CPU time
      */
     public record CpuStats(String time, long usageNanoCores, long usageCoreNanoSeconds) {}
 
     /**
-     * What a pod has sent and received since it has its link.
+     * A pod's traffic since its veth was created.
      *
-     * @param traffic the same by whom it was exchanged with; beyond what a kubelet tells
+     * @param traffic a breakdown by peer, which the kubelet does not provide
      */
     public record NetworkStats(String time, String name, long rxBytes, long txBytes, Traffic traffic) {}
 

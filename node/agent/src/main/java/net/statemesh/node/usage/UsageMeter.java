@@ -26,13 +26,13 @@ import net.statemesh.node.usage.Summary.PodStats;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures what the node and its pods use, when asked: nothing is sampled while nobody looks. A rate is the use between two looks that
- * are neither so near that chance decides, nor so far apart that it would be of the past.
+ * Measures the usage of the node and its pods on demand, without background sampling. CPU rates use an earlier sample
+ * that is old enough to limit noise, and recent enough to be current.
  */
 public final class UsageMeter {
     private static final Duration LEAST_WINDOW = Duration.ofSeconds(1);
     private static final Duration LONGEST_WINDOW = Duration.ofMinutes(1);
-    /** Whoever asks waits so long where no look before is of use. */
+    /** Without a usable earlier sample, the caller waits this long for a second one. */
     private static final Duration OWN_WINDOW = Duration.ofMillis(500);
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -43,10 +43,10 @@ public final class UsageMeter {
     private final Clock clock;
     private final Pause pause;
     private final Supplier<Map<String, Traffic>> traffic;
-    private Look earlier = Look.NONE;
-    private Look latest = Look.NONE;
+    private Sample earlier = Sample.NONE;
+    private Sample latest = Sample.NONE;
 
-    /** @param traffic of pods by their uid, as far as it is counted */
+    /** Creates a meter. {@code traffic} supplies the network counters by pod UID. */
     public UsageMeter(
             CgroupLayout layout,
             PodCgroups cgroups,
@@ -71,18 +71,18 @@ public final class UsageMeter {
         this.pause = pause;
     }
 
-    /** How time passes. */
+    /** Waits between two samples. */
     @FunctionalInterface
     interface Pause {
         void take(Duration window) throws InterruptedException;
     }
 
-    /** All groups at one time, by path. */
-    private record Look(Instant time, Map<String, CgroupUsage> groups) {
-        static final Look NONE = new Look(Instant.EPOCH, Map.of());
+    /** The usage of all cgroups at one time, by path. */
+    private record Sample(Instant time, Map<String, CgroupUsage> groups) {
+        static final Sample NONE = new Sample(Instant.EPOCH, Map.of());
 
-        /** Whether the use since this look says how much each group uses now. */
-        boolean isBefore(Look now) {
+        /** Returns whether this sample is a usable baseline for {@code now}. */
+        boolean isBaselineFor(Sample now) {
             Duration age = Duration.between(time, now.time);
             return age.compareTo(LEAST_WINDOW) >= 0
                     && age.compareTo(LONGEST_WINDOW) <= 0
@@ -91,31 +91,31 @@ public final class UsageMeter {
     }
 
     public synchronized Summary summary(Collection<Pod> pods, Function<String, PodView> views) {
-        Look now = look(pods, views);
-        if (latest.isBefore(now)) {
+        Sample now = sample(pods, views);
+        if (latest.isBaselineFor(now)) {
             earlier = latest;
             latest = now;
-        } else if (!earlier.isBefore(now)) {
+        } else if (!earlier.isBaselineFor(now)) {
             earlier = now;
             try {
                 pause.take(OWN_WINDOW);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            now = look(pods, views);
+            now = sample(pods, views);
             latest = now;
         }
         return new Measurement(earlier, now).summary(pods, views);
     }
 
-    private Look look(Collection<Pod> pods, Function<String, PodView> views) {
+    private Sample sample(Collection<Pod> pods, Function<String, PodView> views) {
         Map<String, CgroupUsage> groups = new HashMap<>();
         read(cgroups.parent(), groups);
         for (Pod pod : pods) {
             read(cgroups.path(pod), groups);
             running(views.apply(pod.getMetadata().getUid())).forEach(c -> read(path(pod, c), groups));
         }
-        return new Look(clock.instant(), groups);
+        return new Sample(clock.instant(), groups);
     }
 
     private void read(String group, Map<String, CgroupUsage> into) {
@@ -130,12 +130,12 @@ public final class UsageMeter {
         return cgroups.path(pod) + "/" + container.id();
     }
 
-    /** What two looks say together. */
+    /** Computes a summary from two samples. */
     private final class Measurement {
-        private final Look before;
-        private final Look now;
+        private final Sample before;
+        private final Sample now;
 
-        Measurement(Look before, Look now) {
+        Measurement(Sample before, Sample now) {
             this.before = before;
             this.now = now;
         }
@@ -193,8 +193,8 @@ public final class UsageMeter {
                     usage.map(CgroupUsage::workingSetBytes).orElse(0L));
         }
 
-        private static Optional<CgroupUsage> usage(Look look, String group) {
-            return Optional.ofNullable(look.groups().get(group));
+        private static Optional<CgroupUsage> usage(Sample sample, String group) {
+            return Optional.ofNullable(sample.groups().get(group));
         }
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Control groups: limits of pods, and what pods and the node use. */
+/** Applies pod limits and measures resource usage through cgroups. */
 @NullMarked
 package net.statemesh.node.usage;
 

@@ -9,12 +9,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * Gives what is in a claimed volume to a pod's {@code fsGroup}. Other pods may be writing there, so each file is held by a descriptor while
- * it is changed, and no link is followed.
+ * Applies a pod's {@code fsGroup} to a claimed volume. Other pods may be writing to it, so each file is changed through
+ * a descriptor and symbolic links are never followed.
  */
 final class ClaimGroup {
 
-    /** Folders below the root whose content is changed; each costs a descriptor meanwhile. */
+    /** Limits the recursion, because each level holds a file descriptor. */
     private static final int MAX_DEPTH = 128;
 
     private static final int OF_FILES = 0660;
@@ -31,7 +31,7 @@ final class ClaimGroup {
         }
     }
 
-    /** A folder after its content: a root that is right says that all is. */
+    /** Changes a folder after its contents, so that a correct root implies a correct tree. */
     private static void change(Path path, int group, int depth) throws IOException {
         boolean isFolder = Files.isDirectory(path);
         if (isFolder && depth < MAX_DEPTH) {

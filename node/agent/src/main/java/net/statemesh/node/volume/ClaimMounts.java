@@ -41,11 +41,11 @@ import net.statemesh.node.state.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has CSI drivers mount the volumes that pods claim. A volume's folder holds what is needed to undo that: {@code source} (driver and handle),
- * {@code staged}, and {@code pods/UID/CLAIM} for each pod.
+ * Mounts the claimed volumes of pods through CSI drivers. A volume's folder holds what unmounting needs: {@code source}
+ * (the driver and handle), {@code staged}, and {@code pods/UID/CLAIM} for each pod.
  */
 final class ClaimMounts implements MountRecovery.Mounts {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration CSI_DEADLINE = Duration.ofMinutes(3);
     private static final int LOCKS = 256;
 
     private final PodPaths paths;
@@ -59,7 +59,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
         this.api = api;
     }
 
-    /** What is mounted and works needs no API: containers restart while the control plane is away. */
+    /** Reuses a working mount without the API, so containers can restart during a control plane outage. */
     Path mount(Pod pod, String claim) {
         String uid = pod.getMetadata().getUid();
         try {
@@ -159,7 +159,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
         replaceable = List.copyOf(unused);
     }
 
-    /** Between nodes the driver sees to it. */
+    /** Enforces ReadWriteOncePod within this node. The driver enforces it across nodes. */
     private static void requireNotTaken(PersistentVolume volume, Path folder, String podUid) throws IOException {
         if (volume.getSpec().getAccessModes().contains("ReadWriteOncePod")
                 && !entries(folder.resolve("pods")).stream().allMatch(ofPod(folder, podUid)::equals)) {
@@ -167,7 +167,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
         }
     }
 
-    /** Once for each pod, before its first container starts: what programs do to their files afterwards stays. */
+    /** Applies {@code fsGroup} only once per pod, so that later changes by its containers are kept. */
     private Path grouped(Pod pod, String claim, Path target) throws IOException {
         var security = pod.getSpec().getSecurityContext();
         boolean isWritten = pod.getSpec().getVolumes().stream()
@@ -265,7 +265,7 @@ final class ClaimMounts implements MountRecovery.Mounts {
                         Map.Entry::getKey, each -> new String(each.getValue(), StandardCharsets.UTF_8)));
     }
 
-    /** Can be repeated. Only empty folders are deleted: a volume that is still mounted loses nothing. */
+    /** Is idempotent. It deletes only empty folders, so a volume that is still mounted loses no data. */
     void unmount(String podUid) {
         try {
             for (Path folder : entries(paths.claimed())) {
@@ -296,14 +296,14 @@ final class ClaimMounts implements MountRecovery.Mounts {
         }
     }
 
-    /** Without a source, no driver was ever asked. */
+    /** Does nothing without a {@code source} file, because then no driver was ever called. */
     private void call(Path folder, BiConsumer<NodeGrpc.NodeBlockingStub, String> calls) throws IOException {
         if (!Files.exists(folder.resolve("source"))) {
             return;
         }
         List<String> source = Files.readAllLines(folder.resolve("source"));
         try (CriChannel channel = CriChannel.open(PodPaths.PLUGINS.resolve(source.getFirst() + ".sock"))) {
-            calls.accept(NodeGrpc.newBlockingStub(channel.channel()).withDeadlineAfter(PATIENCE), source.getLast());
+            calls.accept(NodeGrpc.newBlockingStub(channel.channel()).withDeadlineAfter(CSI_DEADLINE), source.getLast());
         } catch (StatusRuntimeException e) {
             throw new IOException(
                     e.getStatus().getCode() == Status.Code.UNAVAILABLE

@@ -10,8 +10,11 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file or folder held by a descriptor: it stays the same one, whatever is renamed or linked meanwhile. */
-@SuppressWarnings("restricted") // the signatures are those of the manual
+/**
+ * An open descriptor of a file or folder. It refers to the same inode even if the path is renamed or replaced by a
+ * symbolic link.
+ */
+@SuppressWarnings("restricted") // the signatures match the man pages
 final class HeldPath implements AutoCloseable {
     /** O_PATH, O_CLOEXEC and O_NOFOLLOW, the last of which differs by architecture. */
     private static final int FLAGS =
@@ -26,7 +29,7 @@ final class HeldPath implements AutoCloseable {
 
     private final int descriptor;
 
-    /** IOException where its last name is a link, or anything else than a file or a folder. */
+    /** Throws an IOException if the last component is a symbolic link, or is neither a file nor a folder. */
     HeldPath(Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             descriptor = (int) OPEN.invokeExact(arena.allocateFrom(path.toString()), FLAGS);
@@ -40,7 +43,7 @@ final class HeldPath implements AutoCloseable {
         }
     }
 
-    /** Leads to it, also for other processes of root. */
+    /** Returns a /proc path to the descriptor, which other root processes can also use. */
     Path path() {
         return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor);
     }

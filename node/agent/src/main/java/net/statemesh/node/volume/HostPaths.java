@@ -11,7 +11,7 @@ import java.util.Objects;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 
-/** Files and folders of the node, for the pods that may have them. */
+/** Prepares hostPath volumes. */
 final class HostPaths {
 
     private static final int KIND_BITS = 0170000;
@@ -21,7 +21,7 @@ final class HostPaths {
 
     private HostPaths() {}
 
-    /** Makes it where its type says so, and refuses one of another type. */
+    /** Creates the path if its type requires that, and throws if it has a different type. */
     static Path reach(HostPathVolumeSource source) {
         Path path = Path.of(source.getPath());
         String type = Objects.requireNonNullElse(source.getType(), "");
@@ -33,7 +33,7 @@ final class HostPaths {
             }
             int kind = (int) Files.getAttribute(path, "unix:mode") & KIND_BITS;
             if (!type.isEmpty() && kind != KINDS.getOrDefault(type.replace(OR_CREATE, ""), 0)) {
-                throw new IOException("it is something else");
+                throw new IOException("it has a different file type");
             }
             return path;
         } catch (IOException e) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.node.naming.PodNames;
 
-/** {@code /etc/hosts} of a pod: loopback, its own names, and the aliases it asks for; all fields apart by tabs, as kubelets write it. */
+/**
+ * Renders a pod's {@code /etc/hosts} with loopback, its own names and its host aliases. Fields are separated by tabs,
+ * as by the kubelet.
+ */
 final class HostsFile {
     private static final String LOOPBACK = """
             127.0.0.1\tlocalhost
@@ -20,7 +23,7 @@ final class HostsFile {
     static byte[] of(Pod pod, String podIp) {
         StringBuilder text = new StringBuilder(LOOPBACK);
         if (!podIp.isEmpty()) {
-            // the full name first: what comes first is the canonical name, which `hostname -f` prints
+            // The FQDN comes first, because the first name is the canonical one that `hostname -f` prints.
             text.append(line(
                     podIp,
                     Stream.concat(PodNames.fullName(pod).stream(), Stream.of(PodNames.hostname(pod)))

@@ -8,11 +8,11 @@ import java.util.List;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.process.SystemCommand;
 
-/** File systems in memory (tmpfs): what is written there never reaches a disk. */
+/** Mounts and unmounts tmpfs file systems. */
 final class MemoryDisk {
     private MemoryDisk() {}
 
-    /** Mounts one on an existing folder, unless there is one already: then false. {@code mode} as {@code chmod} takes it. */
+    /** Mounts a tmpfs on an existing folder, or returns false if it is already a mount point. {@code mode} is octal. */
     static boolean mount(Path folder, long sizeBytes, String mode) {
         if (isMounted(folder)) {
             return false;

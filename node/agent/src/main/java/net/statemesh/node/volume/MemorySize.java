@@ -9,14 +9,17 @@ import net.statemesh.api.Quantities;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.Resources;
 
-/** How large an emptyDir in memory may grow (Kubernetes, Volumes: emptyDir). What lies in it counts as memory of the pod. */
+/**
+ * Computes the size of a memory-backed emptyDir (Kubernetes, Volumes: emptyDir). Its contents count as the pod's
+ * memory.
+ */
 final class MemorySize {
-    /** As tmpfs has it. */
+    /** tmpfs treats size 0 as unlimited. */
     private static final long UNLIMITED = 0;
 
     private MemorySize() {}
 
-    /** Bytes: the least of its {@code sizeLimit}, what the pod may use, and what the node has. */
+    /** Returns the smallest of {@code sizeLimit}, the pod's memory limit and the node's memory, in bytes. */
     static long of(EmptyDirVolumeSource source, PodFields fields) {
         Optional<Long> wanted = Optional.ofNullable(source.getSizeLimit())
                 .map(Quantities::bytes)

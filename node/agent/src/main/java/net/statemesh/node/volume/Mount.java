@@ -8,22 +8,22 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A line of /proc/self/mountinfo, proc_pid_mountinfo(5).
+ * A line of /proc/self/mountinfo; see proc_pid_mountinfo(5).
  *
- * @param type of its file system, for example {@code ext4} or {@code nsfs}
+ * @param type the file system type, for example {@code ext4} or {@code nsfs}
  */
 public record Mount(Path point, String type) {
     private static final int POINT_FIELD = 4;
     private static final String OPTIONAL_FIELDS_END = " - ";
 
-    /** What is mounted in our mount namespace. */
+    /** Returns the mounts of this process's mount namespace. */
     public static List<Mount> all() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
                 .map(Mount::parse)
                 .toList();
     }
 
-    /** Whether something is mounted on this folder, which is given without links in its path. */
+    /** Returns whether the folder is a mount point. The path must not contain symbolic links. */
     public static boolean isOn(Path folder) throws IOException {
         return all().stream().anyMatch(mount -> mount.point().equals(folder));
     }
@@ -48,7 +48,7 @@ public record Mount(Path point, String type) {
         return new Mount(Path.of(unescape(line.split(" ", -1)[POINT_FIELD])), behind.substring(0, behind.indexOf(' ')));
     }
 
-    /** Space, tab, newline and backslash stand there as octal numbers. */
+    /** The kernel writes space, tab, newline and backslash as octal escapes. */
     private static String unescape(String field) {
         return field.replace("\\040", " ")
                 .replace("\\011", "\t")

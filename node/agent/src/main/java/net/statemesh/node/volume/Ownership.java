@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose the files of a pod's volumes are.
+ * Sets the group and mode of the files in a pod's volumes.
  *
- * @param group {@code fsGroup} of the pod; null: the agent's own
+ * @param group the pod's {@code fsGroup}, or null to keep the agent's group
  */
 record Ownership(@Nullable Long group) {
-    /** New files get the group of the folder that they are made in. */
-    private static final int GROUP_STAYS = 02000;
+    /** The setgid bit, which makes new files inherit the folder's group. */
+    private static final int SETGID = 02000;
 
-    /** What a group that owns files gets in any case. */
+    /** The read permissions that every file gets if there is an {@code fsGroup}. */
     private static final int GROUP_READS = 0440;
 
     static Ownership of(Pod pod) {
@@ -24,16 +24,16 @@ record Ownership(@Nullable Long group) {
         return new Ownership(security == null ? null : security.getFsGroup());
     }
 
-    /** {@code mode} is that of a folder without a group, for example 0755. */
+    /** Sets a folder's mode, and adds the setgid bit if there is an {@code fsGroup}. */
     void folder(Path path, int mode) throws IOException {
-        set(path, group == null ? mode : mode | GROUP_STAYS);
+        set(path, group == null ? mode : mode | SETGID);
     }
 
     void file(Path path, int mode) throws IOException {
         set(path, ofFile(mode));
     }
 
-    /** The mode that {@link #file} gives. */
+    /** Returns the mode that {@link #file} sets. */
     int ofFile(int mode) {
         return group == null ? mode : mode | GROUP_READS;
     }

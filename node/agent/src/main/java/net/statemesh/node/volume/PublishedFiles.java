@@ -17,9 +17,9 @@ import net.statemesh.node.state.PrivateFiles;
 import net.statemesh.node.volume.VolumeFiles.Content;
 
 /**
- * The files of a volume that only the agent writes, all of them exchanged at once: whoever reads sees the old set or the new one, never
- * a mix. Laid out as kubelets do it, which programs that wait for changes rely on: the files of a set lie in a folder of their own,
- * {@code ..data} is a link to it that is replaced, and each name that people use is a link through {@code ..data}.
+ * Atomically replaces the files of a volume that only the agent writes, so readers see the old set or the new one,
+ * never a mix. The layout is the kubelet's, on which file watchers rely. Each set has its own folder, the symbolic link
+ * {@code ..data} points to the current one, and each visible name is a link through {@code ..data}.
  */
 final class PublishedFiles {
     private static final String RESERVED = "..";
@@ -38,7 +38,7 @@ final class PublishedFiles {
         return Files.isDirectory(folder.resolve(CURRENT));
     }
 
-    /** Answers whether anything had to be changed. */
+    /** Returns whether anything changed. */
     boolean replace(Map<String, Content> files) throws IOException {
         Path current = folder.resolve(CURRENT);
         if (Files.isSymbolicLink(current) && holds(current, files)) {
@@ -103,7 +103,7 @@ final class PublishedFiles {
         ownership.file(file, content.mode());
     }
 
-    /** In place of whatever has the name, which is a file or a folder where an agent before this one wrote it. */
+    /** Creates or replaces a link. An earlier agent may have left a plain file or folder with this name. */
     private void link(String name, Path target) throws IOException {
         Path link = folder.resolve(name);
         if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {

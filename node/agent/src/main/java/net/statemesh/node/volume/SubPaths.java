@@ -14,13 +14,14 @@ import net.statemesh.node.process.SystemCommand;
 import net.statemesh.node.state.PrivateFiles;
 
 /**
- * Parts of volumes that containers write. A container could put a link where the runtime would follow it (CVE-2017-1002101), also after a check
- * (CVE-2021-25741), so the part is held by a descriptor, and mounted from that to a place that only the agent writes.
+ * Mounts subPaths of writable volumes safely. A container could plant a symbolic link for the runtime to follow
+ * (CVE-2017-1002101), even after a check (CVE-2021-25741). The subPath is therefore opened as a descriptor, and
+ * bind-mounted from that to a place that only the agent writes.
  *
- * @param folder of one pod, outside all that is ever removed with its content
+ * @param folder one pod's mount points, outside any folder that is deleted recursively
  */
 record SubPaths(Path folder) {
-    /** Folders that are missing are made, with the mode of the volume's root. */
+    /** Opens the subPath one component at a time. Missing folders are created with the mode of the volume's root. */
     static HeldPath reach(Path volume, String subPath, Parts held) throws IOException {
         HeldPath reached = held.keep(new HeldPath(volume));
         Path relative = Path.of(subPath).normalize();
@@ -38,7 +39,7 @@ record SubPaths(Path folder) {
         return reached;
     }
 
-    /** In place of what had this name before. */
+    /** Replaces any earlier mount with this name. */
     Path mount(String name, Path volume, String subPath) {
         try (Parts held = new Parts()) {
             Path source = reach(volume, subPath, held).path();

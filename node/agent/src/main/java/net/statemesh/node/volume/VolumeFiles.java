@@ -17,7 +17,7 @@ import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
 import org.jspecify.annotations.Nullable;
 
-/** Which files a configMap, secret, projected or downwardAPI volume holds. Pure but for the look-up of what they refer to. */
+/** Computes the files of a configMap, secret, projected or downwardAPI volume. */
 final class VolumeFiles {
     private static final int DEFAULT_MODE = 0644;
 
@@ -26,11 +26,11 @@ final class VolumeFiles {
     /**
      * One file of a volume.
      *
-     * @param mode permission bits, for example 0644
+     * @param mode the permission bits, for example 0644
      */
     record Content(ByteString bytes, int mode) {}
 
-    /** Relative path to content. */
+    /** Returns the files by relative path. */
     static Map<String, Content> of(Volume volume, PodFields fields, References references) {
         Map<String, Content> files = new TreeMap<>();
         if (volume.getConfigMap() != null) {
@@ -93,8 +93,8 @@ final class VolumeFiles {
         } else if (source.getServiceAccountToken() != null) {
             String token = references
                     .token(source.getServiceAccountToken())
-                    .orElseThrow(() -> broken("the API gives no token of the service account "
-                            + fields.pod().getSpec().getServiceAccountName() + "; see whether that exists"));
+                    .orElseThrow(() -> broken("the API server issued no token for the service account "
+                            + fields.pod().getSpec().getServiceAccountName() + "; check that it exists"));
             put(files, source.getServiceAccountToken().getPath(), token.getBytes(StandardCharsets.UTF_8), mode);
         } else {
             throw broken(
@@ -149,14 +149,14 @@ final class VolumeFiles {
         boolean leaves = path.startsWith("/") || List.of(path.split("/", -1)).contains("..");
         if (leaves || path.startsWith("..")) {
             throw broken("path '" + path
-                    + "' of a volume file; accepted: a relative path without .., which begins with no ..");
+                    + "' of a volume file; accepted: a relative path that has no '..' segment and does not start with '..'");
         }
         files.keySet().stream()
                 .filter(other -> path.startsWith(other + "/") || other.startsWith(path + "/"))
                 .findFirst()
                 .ifPresent(other -> {
                     throw broken("volume files '" + other + "' and '" + path
-                            + "' cannot both be there: one is a folder of the other; give it another path");
+                            + "' conflict, because one is a parent folder of the other; change one of the paths");
                 });
         files.put(path, new Content(ByteString.copyFrom(bytes), mode == null ? DEFAULT_MODE : mode));
     }

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lays the volumes of a pod out as folders of the node. All of them lie below a folder of mode 0700, so that only the containers
- * they are mounted into reach them; within, files have the mode that the pod asks for. Secrets lie in memory, never on a disk.
+ * Prepares a pod's volumes as folders on the node. They lie below a folder with mode 0700, so only the containers that
+ * mount them can reach them. The files have the modes that the pod requests. Secrets are kept in tmpfs, never on disk.
  */
 public final class Volumes {
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
@@ -47,14 +47,14 @@ public final class Volumes {
     private static final String READABLE_DIRECTORY = "rwxr-xr-x";
 
     private final PodPaths paths;
-    /** Held while files are written or removed, never while the API is asked. */
+    /** Held while files are written or removed, but never during an API request. */
     private final Object writing = new Object();
-    /** By pod uid, how many of its containers are being started. */
+    /** The number of starting containers by pod UID. */
     private final Map<String, Integer> starting = new ConcurrentHashMap<>();
 
     private final ClaimMounts claims;
 
-    /** For a node that finds no claims. */
+    /** Creates an instance that cannot resolve claims. */
     public Volumes(PodPaths paths) {
         this(paths, new Claims() {});
     }
@@ -68,14 +68,17 @@ public final class Volumes {
         return claims;
     }
 
-    /** Whether containers write it, and not the agent. */
+    /** Returns whether containers write the volume, rather than the agent. */
     public static boolean isWritable(Volume volume) {
         return volume.getEmptyDir() != null
                 || volume.getPersistentVolumeClaim() != null
                 || volume.getHostPath() != null;
     }
 
-    /** While the sandbox is made. It never fails: the start of a container tries again, and says why not. */
+    /**
+     * Mounts claims while the sandbox is being created. Failures are ignored, because starting a container retries and
+     * reports them.
+     */
     public CompletableFuture<?> mountClaimsAhead(Pod pod) {
         return CompletableFuture.allOf(pod.getSpec().getVolumes().stream()
                         .map(Volume::getPersistentVolumeClaim)
@@ -86,7 +89,7 @@ public final class Volumes {
                 .handle((_, failure) -> failure == null);
     }
 
-    /** Of a pod of which nothing runs any more, so that others can have them. */
+    /** Unmounts the claims of a stopped pod, so that other pods can use them. */
     public void giveBackClaims(String podUid) {
         new SubPaths(paths.subPaths(podUid)).unmountAll();
         claims.unmount(podUid);
@@ -99,7 +102,7 @@ public final class Volumes {
                         && Boolean.TRUE.equals(volume.getPersistentVolumeClaim().getReadOnly()));
     }
 
-    /** Writes what one start of a container needs and answers the mounts. */
+    /** Prepares the volumes and files for one start of a container, and returns its mounts. */
     public List<Mount> mounts(Container container, int attempt, PodFields fields, References references) {
         String uid = fields.pod().getMetadata().getUid();
         starting.merge(uid, 1, Integer::sum);
@@ -127,7 +130,7 @@ public final class Volumes {
             mounts.add(Mount.newBuilder()
                     .setContainerPath(wanted.getMountPath())
                     .setHostPath(source.toString())
-                    // what the agent writes again at every start must be out of reach of what it starts
+                    // Containers must not be able to modify files that the agent rewrites.
                     .setReadonly(isReadOnly(volume, wanted))
                     .setPropagation(propagation(wanted, source))
                     .build());
@@ -172,8 +175,7 @@ public final class Volumes {
                 replace(volume, folder, files, fields.pod());
             }
         } catch (StateMeshException e) {
-            // nearly every pod has a token, whether it uses it or not: that must not keep it from restarting while the
-            // API is away
+            // Nearly every pod mounts a token, so a missing one must not prevent restarts during an API outage.
             if (tokens(volume).isEmpty() || !PublishedFiles.areIn(folder)) {
                 throw e;
             }
@@ -185,7 +187,7 @@ public final class Volumes {
         }
     }
 
-    /** The tokens that a volume shows. */
+    /** Returns the volume's service account token projections. */
     public static List<ServiceAccountTokenProjection> tokens(Volume volume) {
         return volume.getProjected() == null
                 ? List.of()
@@ -200,7 +202,7 @@ public final class Volumes {
         if (fresh) {
             PrivateFiles.directory(folder);
         }
-        // also for a folder that is there: the machine may have been started anew since
+        // An existing folder also needs the mount, because the machine may have rebooted.
         boolean mounted =
                 "Memory".equals(source.getMedium()) && MemoryDisk.mount(folder, MemorySize.of(source, fields), "0777");
         if (fresh || mounted) {
@@ -213,9 +215,10 @@ public final class Volumes {
     }
 
     /**
-     * Brings the files of volumes that are laid out to what the API says now; containers that mount them see it at once, but for those
-     * that mount a {@code subPath}. A volume whose objects are gone keeps its files: then this fails. Answers false, and is to be repeated,
-     * while a container of the pod starts: it may be about to write what it read before.
+     * Updates the files of prepared volumes from the API. Containers see changes immediately, except through a
+     * {@code subPath}. If a volume's object is missing, its files stay and this method throws.
+     *
+     * @return false while a container of the pod is starting and might write older data; the caller must then retry
      */
     public boolean refresh(PodFields fields, References references) {
         Pod pod = fields.pod();
@@ -244,7 +247,7 @@ public final class Volumes {
         }
         Map<String, VolumeFiles.Content> files = VolumeFiles.of(volume, fields, references);
         synchronized (writing) {
-            // it may have been removed while the API was asked
+            // The folder may have been removed during the API request.
             if (Files.isDirectory(folder) && replace(volume, folder, files, pod)) {
                 LOG.info("pod={} volume={} changed", pod.getMetadata().getName(), volume.getName());
             }
@@ -269,7 +272,7 @@ public final class Volumes {
                         && volume.getProjected().getSources().stream().anyMatch(s -> s.getSecret() != null));
     }
 
-    /** Removes all that was laid out for a pod of which nothing runs any more. */
+    /** Removes all volumes and files of a stopped pod. */
     public void remove(String podUid) {
         giveBackClaims(podUid);
         synchronized (writing) {
@@ -311,7 +314,7 @@ public final class Volumes {
                 .build();
     }
 
-    /** A path within a volume that only the agent writes. */
+    /** Resolves a subPath of a volume that only the agent writes. */
     private static Path below(Path volume, String subPath) {
         Path wanted = volume.resolve(subPath).normalize();
         if (!wanted.startsWith(volume) || wanted.equals(volume)) {
@@ -328,7 +331,7 @@ public final class Volumes {
             if (!wanted.toRealPath().startsWith(volume.toRealPath())) {
                 throw refused(subPath);
             }
-            // not the real path: the files behind the links may be exchanged before the runtime mounts them
+            // The real path could be replaced by an update before the runtime mounts it.
             return wanted;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -354,7 +357,6 @@ public final class Volumes {
                         List.of()));
     }
 
-    /** Permission bits, for example 02777. */
     private static void setMode(Path path, int mode) {
         try {
             Files.setAttribute(path, "unix:mode", mode);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Volumes of a pod as folders of the node. */
+/** Prepares the volumes of pods as folders on the node. */
 @NullMarked
 package net.statemesh.node.volume;
 

@@ -49,9 +49,9 @@ public final class NodeWalls extends PodDatapath {
     }
 
     /**
-     * The place of a node in a local zone.
+     * Returns the network configuration of a node in a local zone.
      *
-     * @param podCidr the range of its pods, whose first address is the node's
+     * @param podCidr its pod range, whose first usable address is the gateway
      */
     public static Place place(String podCidr, String address) {
         Ipv4Range pods = Ipv4Range.of(podCidr);

@@ -34,7 +34,7 @@ class AdmissionTest {
             })
     void podRunsOnlyWhereItsRequestsHaveRoom(String resource, String amount, String reason) {
         List<Pod> others = List.of(pod(requesting("other", "cpu", "500m")));
-        assertThat(Admission.room(pod(requesting("web", resource, amount)), others, CAPACITY)
+        assertThat(Admission.capacityRefusal(pod(requesting("web", resource, amount)), others, CAPACITY)
                         .map(Refusal::reason))
                 .isEqualTo(java.util.Optional.ofNullable(reason));
     }
@@ -42,8 +42,8 @@ class AdmissionTest {
     @Test
     void nodeHasANumberOfPodsAndNoMore() {
         Pod small = pod(new ContainerBuilder().withName("web").build());
-        assertThat(Admission.room(small, List.of(small, small), CAPACITY)).isEmpty();
-        assertThat(Admission.room(small, List.of(small, small, small), CAPACITY))
+        assertThat(Admission.capacityRefusal(small, List.of(small, small), CAPACITY)).isEmpty();
+        assertThat(Admission.capacityRefusal(small, List.of(small, small, small), CAPACITY))
                 .hasValueSatisfying(refusal -> {
                     assertThat(refusal.reason()).isEqualTo("OutOfpods");
                     assertThat(refusal.message()).contains("3 of 3 are in use");
@@ -59,8 +59,8 @@ class AdmissionTest {
                 .addToOverhead("cpu", new Quantity("500m"))
                 .build();
         Pod pod = new PodBuilder().withSpec(spec).build();
-        assertThat(Admission.room(pod, List.of(), CAPACITY)).isEmpty();
-        assertThat(Admission.room(pod, List.of(pod(requesting("other", "cpu", "1m"))), CAPACITY))
+        assertThat(Admission.capacityRefusal(pod, List.of(), CAPACITY)).isEmpty();
+        assertThat(Admission.capacityRefusal(pod, List.of(pod(requesting("other", "cpu", "1m"))), CAPACITY))
                 .isPresent();
     }
 

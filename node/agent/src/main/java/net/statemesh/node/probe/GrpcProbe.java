@@ -13,13 +13,13 @@ import io.grpc.stub.ClientCalls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
-/** Asks by gRPC's health checking protocol, without TLS, as kubelets do. */
-final class GrpcAsk {
+/** Runs a gRPC health check without TLS, as the kubelet does. */
+final class GrpcProbe {
 
     private static final int SERVING = 1;
-    private static final int MAX_ANSWER_BYTES = 1 << 10;
+    private static final int MAX_RESPONSE_BYTES = 1 << 10;
 
-    /** Request and response have one field each, the service and its status: on the wire they are these two wrappers. */
+    /** The request and the response have one field each, so these wrapper types have the same wire format. */
     static final MethodDescriptor<StringValue, Int32Value> CHECK = MethodDescriptor.newBuilder(
                     ProtoUtils.marshaller(StringValue.getDefaultInstance()),
                     ProtoUtils.marshaller(Int32Value.getDefaultInstance()))
@@ -27,14 +27,14 @@ final class GrpcAsk {
             .setFullMethodName("grpc.health.v1.Health/Check")
             .build();
 
-    private GrpcAsk() {}
+    private GrpcProbe() {}
 
-    /** @param service empty for the server as a whole */
+    /** Checks one service, or the whole server if {@code service} is empty. */
     static Prober.Answer check(InetSocketAddress server, String service, Duration timeout) {
         ManagedChannel channel = NettyChannelBuilder.forAddress(server)
                 .usePlaintext()
                 .directExecutor()
-                .maxInboundMessageSize(MAX_ANSWER_BYTES)
+                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
                 .build();
         try {
             int status = ClientCalls.blockingUnaryCall(

@@ -17,14 +17,17 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The answer to one request: at once, piece by piece, or as a raw connection. Written from a thread that may block. */
-final class Answer {
+/**
+ * Writes the response to one request, either whole or chunked, or gives access to the raw connection. Writing chunks
+ * may block the calling thread.
+ */
+final class ResponseWriter {
     private final ChannelHandlerContext context;
     private final Writability writability;
     private final Runnable done;
     private boolean begun;
 
-    Answer(ChannelHandlerContext context, Writability writability, Runnable done) {
+    ResponseWriter(ChannelHandlerContext context, Writability writability, Runnable done) {
         this.context = context;
         this.writability = writability;
         this.done = done;
@@ -49,7 +52,7 @@ final class Answer {
         writeLast(response);
     }
 
-    /** Begins an answer of unknown length. */
+    /** Begins a chunked response. */
     void begin(String contentType) {
         DefaultHttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         response.headers()
@@ -59,7 +62,7 @@ final class Answer {
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
-    /** Writes one piece; blocks while the client is slower than we are. */
+    /** Writes one chunk, blocking while the client is slow. */
     void piece(byte[] bytes) throws IOException, InterruptedException {
         writability.await(channel());
         context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
@@ -70,12 +73,12 @@ final class Answer {
         writeLast(LastHttpContent.EMPTY_LAST_CONTENT);
     }
 
-    /** The listener is there before the client can have the answer: its next request may come at once. */
+    /** Adds the listener before writing, because the client may send its next request immediately. */
     private void writeLast(HttpObject message) {
         var _ = context.writeAndFlush(message, context.newPromise().addListener(_ -> done.run()));
     }
 
-    /** Reports a failure, as far as the answer has not begun. */
+    /** Sends status 500, or closes the connection if the response has already begun. */
     void fail(String why) {
         if (begun) {
             abort();

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the programs of a pod listen on, to say why nobody answers on the port that a probe asks. */
-final class Listeners {
+/** Reads a pod's listening TCP sockets, to explain why a probe's connection was refused. */
+final class ListeningSockets {
     private static final Path PROCESSES = Path.of("/proc");
     private static final String LISTENS = "0A";
     private static final int ADDRESS_FIELD = 1;
@@ -22,9 +22,9 @@ final class Listeners {
     private static final int WORD_BYTES = 4;
     private static final int HEX = 16;
 
-    private Listeners() {}
+    private ListeningSockets() {}
 
-    /** What to change so that {@code port} can be reached; empty when nothing is known. */
+    /** Returns a hint about why {@code port} is unreachable, if there is one. */
     static Optional<String> hint(String containerId, int port) {
         return process(containerId).flatMap(process -> hint(listening(process.resolve("net")), port));
     }
@@ -50,7 +50,7 @@ final class Listeners {
                 : Optional.empty();
     }
 
-    /** Any process of a container: all of a pod share its network. */
+    /** Finds any process of the container. All processes of a pod share its network namespace. */
     private static Optional<Path> process(String containerId) {
         try (Stream<Path> processes = Files.list(PROCESSES)) {
             return processes
@@ -62,7 +62,7 @@ final class Listeners {
         }
     }
 
-    /** A process that has ended meanwhile has no files. */
+    /** The file is missing if the process has exited. */
     private static List<String> read(Path file) {
         try {
             return Files.readAllLines(file);
@@ -71,7 +71,7 @@ final class Listeners {
         }
     }
 
-    /** From the tables {@code tcp} and {@code tcp6}, see proc_pid_net(5). */
+    /** Parses the tables {@code tcp} and {@code tcp6}; see proc_pid_net(5). */
     static List<InetSocketAddress> listening(Path net) {
         return Stream.of("tcp", "tcp6")
                 .flatMap(table -> read(net.resolve(table)).stream().skip(1))
@@ -81,7 +81,7 @@ final class Listeners {
                 .toList();
     }
 
-    /** {@code 0100007F:1F90}: words of four bytes, each with its last byte first, then the port. */
+    /** Parses {@code 0100007F:1F90}: little-endian 32-bit words, followed by the port. */
     private static InetSocketAddress address(String text) {
         String[] parts = text.split(":", 2);
         byte[] turned = HexFormat.of().parseHex(parts[0]);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ListenersTest {
+class ListeningSocketsTest {
     /** 127.0.0.1:8080 and 0.0.0.0:3000 listen, a connection on port 9000 does not. */
     private static final String TCP = """
               sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
@@ -46,6 +46,6 @@ class ListenersTest {
     }
 
     private String hint(int port) {
-        return Listeners.hint(Listeners.listening(net), port).orElse("");
+        return ListeningSockets.hint(ListeningSockets.listening(net), port).orElse("");
     }
 }

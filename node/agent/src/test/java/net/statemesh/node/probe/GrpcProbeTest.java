@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class GrpcAskTest {
+class GrpcProbeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -21,7 +21,7 @@ class GrpcAskTest {
     void onlyServingIsWell() throws Exception {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(ServerServiceDefinition.builder("grpc.health.v1.Health")
-                        .addMethod(GrpcAsk.CHECK, ServerCalls.asyncUnaryCall((service, answer) -> {
+                        .addMethod(GrpcProbe.CHECK, ServerCalls.asyncUnaryCall((service, answer) -> {
                             answer.onNext(Int32Value.of(service.getValue().isEmpty() ? 1 : 2));
                             answer.onCompleted();
                         }))
@@ -30,12 +30,12 @@ class GrpcAskTest {
                 .start();
         InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort());
         try {
-            assertThat(GrpcAsk.check(at, "", LIMIT).success()).isTrue();
-            assertThat(GrpcAsk.check(at, "db", LIMIT))
+            assertThat(GrpcProbe.check(at, "", LIMIT).success()).isTrue();
+            assertThat(GrpcProbe.check(at, "db", LIMIT))
                     .isEqualTo(new Prober.Answer(false, "gRPC service \"db\" is not serving"));
         } finally {
             server.shutdownNow().awaitTermination();
         }
-        assertThat(GrpcAsk.check(at, "", LIMIT).evidence()).contains("UNAVAILABLE");
+        assertThat(GrpcProbe.check(at, "", LIMIT).evidence()).contains("UNAVAILABLE");
     }
 }

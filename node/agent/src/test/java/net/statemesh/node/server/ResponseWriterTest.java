@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class AnswerTest {
+class ResponseWriterTest {
     private final List<String> order = new ArrayList<>();
 
     /** The client that has an answer may send its next request at once. */
     @Test
     void requestIsOverBeforeItsClientCanSeeTheAnswer() {
         EmbeddedChannel channel = new EmbeddedChannel(new Client(), new ChannelInboundHandlerAdapter());
-        Answer answer = new Answer(channel.pipeline().lastContext(), new Writability(), () -> order.add("over"));
+        ResponseWriter answer = new ResponseWriter(channel.pipeline().lastContext(), new Writability(), () -> order.add("over"));
 
         answer.send(200, "text/plain", "ok");
 

@@ -10,9 +10,11 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.PodGlance;
 import net.statemesh.node.cri.PodView;
 
-/** Makes a pod out of what the runtime shows of one that nobody else knows, so that it can be stopped like any other. */
-final class Strangers {
-    private Strangers() {}
+/**
+ * Builds a minimal pod for runtime containers that have no API object or checkpoint, so that a worker can remove them.
+ */
+final class OrphanPods {
+    private OrphanPods() {}
 
     static Pod pod(PodGlance glance, PodView view) {
         List<Container> containers = view.containers().stream()
