@@ -6,33 +6,33 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Everything the router bounds. A component that is 0 or absent has its default. Times are counted by a sweep once a second, so they
- * are exact to a second.
+ * The router's limits and timeouts. A component that is 0 or absent takes the default in parentheses. Timeouts in
+ * seconds are checked once a second.
  *
- * @param maxHeadBytes request line and headers, of requests and of answers (32 KiB)
+ * @param maxHeadBytes start line and headers of a request or response (32 KiB)
  * @param maxHeaders header lines of one message (100)
  * @param maxRequestBodyBytes body of one request (1 GiB)
- * @param maxConnections clients of one listener at a time (16,384)
- * @param maxConnectionsPerAddress connections of one client address, all listeners together (1,024)
- * @param maxPendingConnects connects under way to one replica, per event loop (128)
- * @param maxIdlePerReplica connections kept for reuse to one replica, per event loop (64)
- * @param maxStreams HTTP/2 streams of one connection at a time (128)
- * @param handshakeSeconds from connect to the end of the TLS handshake (10)
- * @param headSeconds from the first to the last byte of a request's head (10)
- * @param keepAliveSeconds a client's connection without a request (75)
- * @param bodyIdleSeconds a request's body without progress (30)
- * @param bodyMinBytesPerSecond slowest average rate of a request's body, after {@code bodyIdleSeconds} (128)
- * @param responseSeconds from the request to the first byte of the answer (60)
- * @param responseIdleSeconds an answer's body without progress, either way (300)
- * @param tunnelIdleSeconds a WebSocket without a byte, either way (3,600)
- * @param connectMillis until a replica accepts a connection; then another one is asked, if there is one (2,000)
- * @param reachSeconds until any replica accepts a connection for a request (10)
- * @param backIdleSeconds a connection to a replica kept for reuse (30)
- * @param drainSeconds requests in flight to a replica that has ended (60)
+ * @param maxConnections concurrent connections per listener (16,384)
+ * @param maxConnectionsPerAddress connections per client address, across all listeners (1,024)
+ * @param maxPendingConnects connection attempts in progress per replica and event loop (128)
+ * @param maxIdlePerReplica pooled connections per replica and event loop (64)
+ * @param maxStreams concurrent HTTP/2 streams per connection (128)
+ * @param handshakeSeconds time to complete the TLS handshake (10)
+ * @param headSeconds time to receive a request's headers (10)
+ * @param keepAliveSeconds idle timeout of a client connection (75)
+ * @param bodyIdleSeconds idle timeout of a request body (30)
+ * @param bodyMinBytesPerSecond minimum average rate of a request body, after {@code bodyIdleSeconds} (128)
+ * @param responseSeconds time from the end of the request to the response headers (60)
+ * @param responseIdleSeconds idle timeout of a response body (300)
+ * @param tunnelIdleSeconds idle timeout of a WebSocket, gRPC call or TCP relay (3,600)
+ * @param connectMillis timeout of one connection attempt, after which another replica is tried (2,000)
+ * @param reachSeconds total time to connect a request to any replica (10)
+ * @param backIdleSeconds idle timeout of a pooled connection (30)
+ * @param drainSeconds time for requests in flight to finish after their replica terminates (60)
  * @param accessLogBytes size at which the access log is rotated; one old file is kept (64 MiB)
  * @param maxCertificates certificates kept, in memory and on disk (4,096)
- * @param maxHeld requests that wait for one application to wake; eight times as many for all of them (1,024)
- * @param holdSeconds until a request that waits for an application to wake is given up (120)
+ * @param maxHeld requests held for one sleeping application; the total may be eight times this (1,024)
+ * @param holdSeconds how long a request is held for a sleeping application (120)
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Limits(
@@ -95,7 +95,7 @@ public record Limits(
         }
     }
 
-    /** With the defaults for requests that are held. */
+    /** Uses the defaults for held requests. */
     public Limits(
             int maxHeadBytes,
             int maxHeaders,

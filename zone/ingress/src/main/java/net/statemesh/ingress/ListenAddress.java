@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 
-/** Reads {@code address:port} with a literal address: {@code 0.0.0.0:80}, {@code [::1]:8443}. */
+/** Parses {@code address:port} with a literal address: {@code 0.0.0.0:80}, {@code [::1]:8443}. */
 final class ListenAddress {
     private static final Pattern SHAPE =
             Pattern.compile("(?:\\[(?<v6>[^\\]]+)\\]|(?<v4>[^:\\[\\]]+)):(?<port>\\d{1,5})");

@@ -22,7 +22,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ingress.proxy.DatagramListener;
 import net.statemesh.ingress.proxy.FrontInitializer;
 
-/** The open listening sockets. */
+/** The router's listening sockets. */
 final class Listeners {
     private static final int BACKLOG = 4096;
 
@@ -36,7 +36,7 @@ final class Listeners {
         this.type = type;
     }
 
-    /** Listens; {@code SM-INGRESS-002} names who has the port when it is taken. */
+    /** Opens a TCP listener. If the port is taken, {@code SM-INGRESS-002} names the process. */
     InetSocketAddress open(InetSocketAddress address, FrontInitializer initializer) {
         ChannelFuture bound = new ServerBootstrap()
                 .group(group)
@@ -55,7 +55,7 @@ final class Listeners {
         return (InetSocketAddress) bound.channel().localAddress();
     }
 
-    /** A socket for datagrams; it stays until its event loop ends, for requests that are under way. */
+    /** Opens a UDP socket. It stays open until its event loop shuts down, so that requests in flight can finish. */
     InetSocketAddress open(InetSocketAddress address, Supplier<Bootstrap> sockets) {
         DatagramListener listener = new DatagramListener(sockets, address);
         ChannelFuture bound = listener.bound().awaitUninterruptibly();
@@ -66,14 +66,13 @@ final class Listeners {
         return (InetSocketAddress) bound.channel().localAddress();
     }
 
-    /** As {@link DatagramListener#answerFrom}. */
     void answerFrom(Set<InetAddress> addresses) {
         datagrams.forEach(listener -> listener.answerFrom(addresses));
     }
 
-    /** The same refusals as those of {@link #open}, before there is anything to serve. */
+    /** Fails early with the same errors as {@link #open}, without accepting clients. */
     static void requireFree(InetSocketAddress address) {
-        // bound, not listening: whoever was let in would be reset
+        // Bind without listening, because a client that connected now would be reset.
         try (Socket probe = new Socket()) {
             probe.setReuseAddress(true);
             probe.bind(address);
@@ -103,9 +102,9 @@ final class Listeners {
                 cause);
     }
 
-    /** Connections that the kernel has made already are still accepted; who comes later is refused. */
+    /** Closes the TCP listeners after accepting the connections that the kernel has already established. */
     void close() {
-        NewConnections.hold(open);
+        AcceptQueueDrain.hold(open);
         open.forEach(channel -> channel.close().awaitUninterruptibly());
         open.clear();
     }

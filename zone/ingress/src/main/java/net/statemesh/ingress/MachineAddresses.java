@@ -10,17 +10,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The addresses by which others may reach this machine. */
 final class MachineAddresses {
     private MachineAddresses() {}
 
-    /** Those among which the kernel would have to choose the source of an answer; empty where they cannot be listed. */
+    /**
+     * Returns the addresses among which the kernel would have to choose the source of a UDP response, or empty if
+     * listing fails.
+     */
     static Optional<Set<InetAddress>> ambiguous() {
         try {
             return Optional.of(
                     ambiguous(NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)));
         } catch (SocketException _) {
-            return Optional.empty(); // a link went away meanwhile
+            return Optional.empty(); // an interface was removed meanwhile
         }
     }
 

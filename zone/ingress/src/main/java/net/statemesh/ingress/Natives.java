@@ -16,14 +16,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.OpenSsl;
 
-/**
- * Which native libraries a router uses. Without them it does the same with the JDK's own parts, slower.
- *
- * @param epoll for sockets; else NIO
- * @param boringSsl for TLS; else the JDK's provider
- */
+/** The native libraries in use. The fallbacks, NIO and the JDK's TLS provider, are slower. */
 record Natives(boolean epoll, boolean boringSsl) {
-    /** Whatever works on this machine. */
     static Natives found() {
         return new Natives(Epoll.isAvailable(), OpenSsl.isAvailable());
     }

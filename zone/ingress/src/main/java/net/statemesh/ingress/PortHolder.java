@@ -20,7 +20,7 @@ final class PortHolder {
 
     private PortHolder() {}
 
-    /** For example {@code nginx (pid 4711)}; empty when it cannot be seen. */
+    /** Returns text such as {@code nginx (pid 4711)}, or empty if the process is not visible. */
     static Optional<String> find(int port) {
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
@@ -58,7 +58,7 @@ final class PortHolder {
                 }
             }
         } catch (IOException | java.nio.file.DirectoryIteratorException e) {
-            // the process has ended, or belongs to somebody else
+            // The process has exited or belongs to another user.
             return false;
         }
         return false;

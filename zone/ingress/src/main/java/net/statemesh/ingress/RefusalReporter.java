@@ -24,17 +24,20 @@ import net.statemesh.api.Reason;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.ingress.limit.Refusals;
 
-/** Tells applications' owners who was refused, by Events that count up; a flood makes few of them. */
+/**
+ * Reports rejected clients as Events on the Application or Ingress. Repeats increase an Event's count, so a flood
+ * creates few Events.
+ */
 final class RefusalReporter implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(2);
-    /** Of one period; the rest waits. */
+    /** Per period. Further writes are deferred. */
     private static final int MAX_WRITES = 20;
 
     private static final int MAX_REMEMBERED = 4096;
-    /** Of one application in an hour; further clients are counted as others. */
+    /** Per application and hour. Further clients are aggregated as "others". */
     private static final int MAX_EVENTS = 50;
 
-    /** Of an Ingress, in the name of its Event. */
+    /** A longer Ingress name is omitted from the Event's name. */
     private static final int MAX_NAME_CHARS = 200;
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -45,11 +48,11 @@ final class RefusalReporter implements AutoCloseable {
     private final Clock clock;
     private final Map<Refusals.Refused, Long> totals = new HashMap<>();
     private final Map<String, Integer> eventsOfApplication = new HashMap<>();
-    private final SequencedSet<Refusals.Refused> owed = new LinkedHashSet<>();
+    private final SequencedSet<Refusals.Refused> unwritten = new LinkedHashSet<>();
     private final Daemon daemon;
     private Instant since;
 
-    /** @param router a name that no other has */
+    /** The {@code router} name must be unique among routers. */
     RefusalReporter(KubernetesClient client, Refusals refusals, String router, Clock clock) {
         this.client = client;
         this.refusals = refusals;
@@ -64,11 +67,11 @@ final class RefusalReporter implements AutoCloseable {
             since = clock.instant();
             totals.clear();
             eventsOfApplication.clear();
-            owed.clear();
+            unwritten.clear();
         }
         refusals.take().forEach(this::count);
-        for (int i = 0; i < MAX_WRITES && !owed.isEmpty(); i++) {
-            write(owed.removeFirst());
+        for (int i = 0; i < MAX_WRITES && !unwritten.isEmpty(); i++) {
+            write(unwritten.removeFirst());
         }
         return PERIOD;
     }
@@ -80,7 +83,7 @@ final class RefusalReporter implements AutoCloseable {
                                 <= MAX_EVENTS);
         Refusals.Refused key = isNamed ? refused : refused.ofOthers();
         totals.merge(key, times, Long::sum);
-        owed.add(key);
+        unwritten.add(key);
     }
 
     private void write(Refusals.Refused refused) {

@@ -50,15 +50,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ingress router: HTTPS by host and path, TCP by name and UDP by port, to the ready replicas of applications. Serves at once with the routes of its last run,
- * and goes on with the last good ones whenever the API is away.
+ * The ingress router. It forwards HTTPS by host and path, TCP by server name, and UDP by port to ready replicas. It
+ * starts with the saved routes of its last run, and keeps its last routes while the API server is unavailable.
+ *
+ * <p>Each event loop has a {@link RouterLoop} that owns its connections. Slow work, such as issuing certificates,
+ * checking passwords and saving routes, runs on bounded thread pools. A sweep drives the timeouts once a second.
  */
 public final class Router implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final int MAX_WAITING_HANDSHAKES = 4096;
     private static final int MAX_WAITING_PASSWORDS = 64;
     private static final int HANDSHAKE_THREADS = 2;
-    private static final int ADDRESS_LOOK_SECONDS = 5;
+    private static final int ADDRESS_POLL_SECONDS = 5;
     private static final int CLOSE_GRACE_MILLIS = 5000;
     private static final int CLOSE_POLL_MILLIS = 20;
 
@@ -133,7 +136,10 @@ public final class Router implements AutoCloseable {
         return executor;
     }
 
-    /** Closed in the reverse of this order: while requests in flight end, their log and the admin server are still there. */
+    /**
+     * Registers resources, which close in reverse order, so that the access log and admin server outlive requests in
+     * flight.
+     */
     private void keepParts() {
         parts.keep(() -> {
             if (admin != null) {
@@ -149,7 +155,7 @@ public final class Router implements AutoCloseable {
         parts.keep(udpPorts);
     }
 
-    /** Starts a router; when that fails nothing is left open. */
+    /** Starts a router. Nothing stays open if this fails. */
     public static Router start(RouterConfig config) {
         return start(config, RouterEnvironment.real());
     }
@@ -196,7 +202,7 @@ public final class Router implements AutoCloseable {
                 ListenAddress.parse(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
         if (zone != null) {
             api = zone.client();
-            learn(zone);
+            syncWithZone(zone);
         }
         ConnectionLimits limits = ConnectionLimits.of(config.limits());
         listen(config, contexts, limits);
@@ -204,7 +210,7 @@ public final class Router implements AutoCloseable {
         followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
-            // ends with the group
+            // The task stops with the event loop group.
             Future<?> _ = group.next().scheduleWithFixedDelay(this::sweepSafely, 1, 1, TimeUnit.SECONDS);
         }
         LOG.info("event=router-started https={} http={} admin={}", httpsAddresses, httpAddresses, admin.address());
@@ -228,7 +234,7 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    /** Where it cannot be had, it is not announced, and nobody misses it. */
+    /** HTTP/3 is optional: a listener that cannot be opened is logged and not advertised. */
     private void serveHttp3(InetSocketAddress address, SniContexts contexts, ConnectionLimits limits) {
         ConnectionLimits own = limits.forAnotherListener();
         try {
@@ -272,8 +278,11 @@ public final class Router implements AutoCloseable {
         return loops.values().iterator().next();
     }
 
-    /** A router that knows nothing of the zone would tell customers that their applications do not exist, under a certificate that they do not trust. */
-    private void learn(ZoneLink zone) {
+    /**
+     * Starts the watches. Without saved routes it waits for them, because the router would otherwise serve 404 with an
+     * untrusted certificate.
+     */
+    private void syncWithZone(ZoneLink zone) {
         boolean isNew = routes.get().zone() == null;
         CompletableFuture<?> certificates = zone.start();
         if (isNew && !zone.routes().awaitFirst(environment.patience())) {
@@ -288,7 +297,7 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    /** The scheduler would drop a task that throws, and with it every timeout. */
+    /** Catches exceptions, because the scheduler would cancel the task and with it all timeouts. */
     private void sweepSafely() {
         try {
             sweep();
@@ -298,8 +307,8 @@ public final class Router implements AutoCloseable {
     }
 
     /**
-     * Looks at every deadline and writes what has changed; once a second. Deadlines count these looks and not the clock: while the router
-     * could not run, it kept everybody waiting itself.
+     * Checks all deadlines and saves changed routes, once a second. Deadlines count sweeps instead of clock time, so a
+     * paused router causes no timeouts.
      */
     void sweep() {
         int now = ++tick;
@@ -309,12 +318,12 @@ public final class Router implements AutoCloseable {
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
             slowWork.execute(store::save);
         }
-        if (now % ADDRESS_LOOK_SECONDS == 0 && slowWork.getQueue().size() < MAX_WAITING_HANDSHAKES / 2) {
+        if (now % ADDRESS_POLL_SECONDS == 0 && slowWork.getQueue().size() < MAX_WAITING_HANDSHAKES / 2) {
             slowWork.execute(this::followAddresses);
         }
     }
 
-    /** Waits until every event loop has done what it was asked so far. */
+    /** Waits until every event loop has run the tasks submitted so far. */
     void settle() {
         loops.keySet().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
     }
@@ -349,7 +358,7 @@ public final class Router implements AutoCloseable {
         return List.copyOf(dnsAddresses);
     }
 
-    /** Where HTTPS is answered, in the order of the configuration. */
+    /** Returns the bound HTTPS addresses in configuration order. */
     public List<InetSocketAddress> httpsAddresses() {
         return List.copyOf(httpsAddresses);
     }
@@ -358,17 +367,16 @@ public final class Router implements AutoCloseable {
         return List.copyOf(httpAddresses);
     }
 
-    /** Where plain HTTP is answered without a redirect. */
+    /** Returns the addresses that serve plain HTTP without a redirect. */
     public List<InetSocketAddress> plainAddresses() {
         return List.copyOf(plainAddresses);
     }
 
-    /** Where {@code /livez}, {@code /readyz} and {@code /metrics} are answered. */
     public InetSocketAddress adminAddress() {
         return java.util.Objects.requireNonNull(admin, "started").address();
     }
 
-    /** Stops accepting, lets requests in flight finish for {@value #CLOSE_GRACE_MILLIS} ms, saves the routes. */
+    /** Stops accepting, gives requests in flight {@value #CLOSE_GRACE_MILLIS} ms to finish, and saves the routes. */
     @Override
     public void close() {
         listening = false;

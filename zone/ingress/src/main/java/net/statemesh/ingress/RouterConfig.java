@@ -17,23 +17,21 @@ import net.statemesh.ingress.route.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a router is started with; JSON with the same names.
+ * The router's configuration. Its JSON form uses the component names.
  *
- * @param kubeconfig identity towards the API; absent: the account of the pod that the router is in
+ * @param kubeconfig credentials for the API server; defaults to the pod's service account
  * @param httpsListen {@code address:port}, for example {@code 127.0.0.1:8443} or {@code [::]:8443}
- * @param httpListen the same for plain HTTP, which is redirected to HTTPS
- * @param plainListen the same for plain HTTP that is answered as it is: for trusted networks, behind something that ends TLS itself
- * @param adminListen health and metrics; a loopback address, but for a pod, whose kubelet asks from outside; absent: {@code 127.0.0.1}
- *     and any free port
- * @param publicCaCertificate root of the certificates that clients get
- * @param publicCaKey its key
- * @param stateDirectory routes and certificates that survive a restart
- * @param accessLog a file, or {@code -} for standard output; absent: none
- * @param loops event loops; 0: as many as processors, at most {@value #MAX_DEFAULT_LOOPS}
- * @param limits absent: the defaults
- * @param http3Listen {@code address:port} for HTTP/3, over UDP; clients are told the zone's HTTPS port
- * @param dnsListen {@code address:port} where questions for the zone's names are answered, over UDP and TCP
- * @param console where the zone's console listens; absent: its pods are used
+ * @param httpListen addresses for plain HTTP that is redirected to HTTPS
+ * @param plainListen addresses for plain HTTP that is served, behind a TLS-terminating proxy on a trusted network
+ * @param adminListen the address for health and metrics; must be loopback except in a pod, which the kubelet
+ *     probes; defaults to {@code 127.0.0.1:0}
+ * @param publicCaCertificate the CA that signs the certificates served to clients
+ * @param stateDirectory stores routes and certificates across restarts
+ * @param accessLog a file, {@code -} for standard output, or null for none
+ * @param loops event loops; 0 means one per CPU, at most {@value #MAX_DEFAULT_LOOPS}
+ * @param http3Listen UDP addresses for HTTP/3; the zone's HTTPS port is advertised to clients
+ * @param dnsListen addresses for the zone's DNS, over UDP and TCP
+ * @param console the console's address; null routes to its pods
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record RouterConfig(
@@ -55,7 +53,7 @@ public record RouterConfig(
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            // as they are given: Jackson makes URLs of them, which are absolute
+            // By default, Jackson writes paths as absolute URLs.
             .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
             .build();
 
@@ -89,7 +87,6 @@ public record RouterConfig(
         }
     }
 
-    /** Without a console on the router's machine. */
     public RouterConfig(
             @Nullable Path kubeconfig,
             List<String> httpsListen,
@@ -121,7 +118,6 @@ public record RouterConfig(
                 null);
     }
 
-    /** Without HTTP/3 and DNS. */
     public RouterConfig(
             @Nullable Path kubeconfig,
             List<String> httpsListen,
@@ -150,7 +146,7 @@ public record RouterConfig(
                 List.of());
     }
 
-    /** Reads a file; {@code SM-INGRESS-001} names what is wrong in it. */
+    /** Reads a file. An invalid one fails with {@code SM-INGRESS-001}. */
     public static RouterConfig read(Path file) {
         try {
             return JSON.readValue(file.toFile(), RouterConfig.class);
@@ -166,7 +162,6 @@ public record RouterConfig(
         }
     }
 
-    /** The configuration as {@link #read} takes it. */
     public String toJson() {
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);

@@ -6,18 +6,18 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * What a router takes from the world.
+ * The router's external dependencies, which tests replace.
  *
- * @param clock for certificates and logs
- * @param sweepsItself whether deadlines are looked at once a second; else somebody calls {@link Router#sweep}
- * @param watches whether routes come from the API that the kubeconfig names; else somebody writes to {@link Router#routes}
- * @param patience how long a start without any routes waits for those of the API
+ * @param clock for certificates, logs and rate limits
+ * @param sweepsItself if false, the caller runs {@link Router#sweep}
+ * @param watches if false, the caller supplies {@link Router#routes} instead of the API server
+ * @param patience how long a router without saved routes waits for the API server at startup
  */
 record RouterEnvironment(
         Clock clock, SecureRandom random, boolean sweepsItself, boolean watches, Duration patience, Natives natives) {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
     static RouterEnvironment real() {
-        return new RouterEnvironment(Clock.systemUTC(), new SecureRandom(), true, true, PATIENCE, Natives.found());
+        return new RouterEnvironment(Clock.systemUTC(), new SecureRandom(), true, true, STARTUP_TIMEOUT, Natives.found());
     }
 }

@@ -16,11 +16,11 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.ingress.route.Demands;
 
 /**
- * Tells the autoscaler what this router has counted: once a period, and at once when a quiet application gets a request, which may be waiting for
- * its first replica. Writes nothing in a zone where no application scales by requests.
+ * Reports this router's request counts to the autoscaler once per period, and immediately when an idle application gets
+ * a request, which may be waiting for a replica. Writes nothing if no application scales by requests.
  */
 final class TrafficReporter implements AutoCloseable {
-    /** However many applications wake. */
+    /** Limits the write rate when many applications wake. */
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
 
     private final KubernetesClient client;
@@ -28,9 +28,9 @@ final class TrafficReporter implements AutoCloseable {
     private final String key;
     private final Daemon daemon;
     private long periodStartNanos = System.nanoTime();
-    private boolean owed;
+    private boolean writePending;
 
-    /** @param key under which no other router writes */
+    /** The ConfigMap {@code key} must be unique among routers. */
     TrafficReporter(KubernetesClient client, Demands demands, String key) {
         this.client = client;
         this.demands = demands;
@@ -39,7 +39,7 @@ final class TrafficReporter implements AutoCloseable {
     }
 
     private Duration report() throws InterruptedException {
-        if (!owed) {
+        if (!writePending) {
             demands.awaitNews(TrafficReport.PERIOD.minusNanos(System.nanoTime() - periodStartNanos));
         }
         Duration period = Duration.ofNanos(System.nanoTime() - periodStartNanos);
@@ -47,15 +47,15 @@ final class TrafficReporter implements AutoCloseable {
             demands.endPeriod(period);
             periodStartNanos += period.toNanos();
         }
-        owed = !demands.isEmpty();
-        if (owed) {
+        writePending = !demands.isEmpty();
+        if (writePending) {
             write(demands.report());
-            owed = false;
+            writePending = false;
         }
         return SHORTEST_PAUSE;
     }
 
-    /** With the object at hand the client does not read it first, which routers may not. */
+    /** Passing the object keeps the client from reading it first, which routers lack permission to do. */
     private void write(TrafficReport report) {
         ConfigMap traffic = new ConfigMapBuilder()
                 .withNewMetadata()

@@ -18,7 +18,7 @@ import net.statemesh.ingress.tls.IssuedCertificates;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
-/** All that a router has to do with the zone's API. */
+/** Owns the router's API client, watches and reporters. */
 final class ZoneLink implements AutoCloseable {
     private final Parts parts = new Parts();
     private final KubernetesClient client;
@@ -26,7 +26,7 @@ final class ZoneLink implements AutoCloseable {
     private final SharedIndexInformer<Secret> secrets;
     private final IssuedCertificates issued;
 
-    /** @param kubeconfig absent: the account of the pod */
+    /** A null {@code kubeconfig} selects the pod's service account. */
     ZoneLink(
             @Nullable Path kubeconfig,
             @Nullable Endpoint console,
@@ -51,7 +51,7 @@ final class ZoneLink implements AutoCloseable {
             return PodAccount.access();
         }
         Config access = Config.fromKubeconfig(kubeconfig.toFile());
-        // the client takes PKCS #8 keys for RSA unless told
+        // The client assumes RSA for PKCS #8 keys.
         access.setClientKeyAlgo("EC");
         return access;
     }
@@ -64,7 +64,7 @@ final class ZoneLink implements AutoCloseable {
         return routes;
     }
 
-    /** Returns at once; what it gives completes when the certificates that are there have been taken. */
+    /** Starts the watches. The future completes when the existing certificates are loaded. */
     CompletableFuture<?> start() {
         routes.start();
         return secrets.start().toCompletableFuture().thenRun(() -> {

@@ -19,10 +19,10 @@ import net.statemesh.ingress.route.KubernetesRoutes;
 import net.statemesh.ingress.route.LiveRoutes;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /livez}, {@code /readyz} with its reasons, {@code /metrics} in Prometheus text form. */
+/** Serves {@code /livez}, {@code /readyz} and Prometheus {@code /metrics}. */
 public final class AdminServer implements AutoCloseable {
 
-    /** A turn takes microseconds. */
+    /** The liveness timeout. A loop iteration normally takes microseconds. */
     private static final long TURN_MILLIS = 1000;
 
     private final LiveRoutes routes;
@@ -30,7 +30,7 @@ public final class AdminServer implements AutoCloseable {
     private final List<RouterLoop> loops;
     private final BooleanSupplier listens;
     private final StatusPages pages;
-    private final RouterFigures figures;
+    private final RouterMetrics figures;
     private final Metrics metrics;
 
     private AdminServer(
@@ -44,7 +44,7 @@ public final class AdminServer implements AutoCloseable {
         this.watch = watch;
         this.loops = loops;
         this.listens = listens;
-        this.figures = new RouterFigures(routes, this::isWatching);
+        this.figures = new RouterMetrics(routes, this::isWatching);
         this.metrics = new Metrics(figures);
         this.pages = StatusPages.start(
                 address,
@@ -61,10 +61,10 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Starts answering.
+     * Starts the server.
      *
-     * @param watch absent when routes do not come from an API
-     * @param listens whether clients are let in by now
+     * @param watch null if routes do not come from an API server
+     * @param listens whether the router accepts clients yet
      */
     public static AdminServer start(
             InetSocketAddress address,
@@ -84,7 +84,7 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    /** Alive: every event loop comes round. */
+    /** The router is alive if every event loop runs tasks. */
     private Page alive() {
         List<Future<?>> turns = new ArrayList<>();
         loops.forEach(loop -> turns.add(loop.eventLoop().submit(() -> {})));
@@ -92,7 +92,7 @@ public final class AdminServer implements AutoCloseable {
         return Page.verdict(alive, alive ? "ok\n" : "an event loop hangs\n");
     }
 
-    /** Ready: it lets clients in and knows the zone, from the API or from its last run. */
+    /** The router is ready if it accepts clients and has routes, from the API server or from disk. */
     private Page ready() {
         boolean known = routes.get().zone() != null;
         boolean ready = known && listens.getAsBoolean();

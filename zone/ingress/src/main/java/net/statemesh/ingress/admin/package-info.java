@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Health and metrics of a router, on a loopback address. */
+/** The router's health and metrics endpoints. */
 @NullMarked
 package net.statemesh.ingress.admin;
 

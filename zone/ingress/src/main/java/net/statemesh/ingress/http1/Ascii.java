@@ -3,7 +3,7 @@ package net.statemesh.ingress.http1;
 
 import java.nio.charset.StandardCharsets;
 
-/** Classes of bytes, by table. */
+/** Table-based classification of ASCII bytes. */
 public final class Ascii {
     /** Token characters (RFC 9110, 5.6.2) in lower case with {@code _} read as {@code -}; 0 for everything else. */
     private static final byte[] FOLDED = new byte[256];
@@ -43,7 +43,7 @@ public final class Ascii {
         return LOWER[value & 0xff];
     }
 
-    /** The byte as a header name compares it, or 0 when names may not contain it. */
+    /** Returns the byte as normalized for comparing header names, or 0 if names may not contain it. */
     static byte folded(byte value) {
         return FOLDED[value & 0xff];
     }
@@ -64,7 +64,7 @@ public final class Ascii {
         return value == ' ' || value == '\t';
     }
 
-    /** Whether {@code bytes[from, to)} has nothing that could end a line of HTTP/1. */
+    /** Whether {@code bytes[from, to)} is free of CR, LF and NUL. */
     public static boolean isOneLine(byte[] bytes, int from, int to) {
         for (int at = ControlScan.next(bytes, from, to); at < to; at = ControlScan.next(bytes, at + 1, to)) {
             if (bytes[at] == '\r' || bytes[at] == '\n' || bytes[at] == 0) {

@@ -6,8 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a chunked body (RFC 9112, 7.1) to find its end, without copying it. Strict where parsers differ: sizes are bare hex
- * digits, every line ends in CR LF, extensions are short and printable, trailers may not frame or route anything.
+ * Parses a chunked body (RFC 9112, 7.1) incrementally to find its end, without copying it. It is strict where parsers
+ * differ: sizes are bare hex digits, lines end in CR LF, extensions are short and printable, and trailers may not
+ * contain framing or routing headers.
  */
 public final class ChunkedBody {
     private static final int MAX_SIZE_DIGITS = 15;
@@ -42,7 +43,6 @@ public final class ChunkedBody {
     private @Nullable Fields trailers;
     private Refusal refusal = Refusal.BAD_CHUNK;
 
-    /** Makes it ready for another body. */
     public void reset() {
         state = State.SIZE_FIRST;
         trailerLength = 0;
@@ -51,10 +51,10 @@ public final class ChunkedBody {
     }
 
     /**
-     * Follows the body through {@code in[from, to)}.
+     * Parses {@code in[from, to)}.
      *
-     * @param spans gets the content, when somebody wants it without framing
-     * @return number of bytes that belong to the body: less than given only when it ended; -1 when refused
+     * @param spans receives the content without framing, if not null
+     * @return the number of bytes that belong to the body, or -1 if it is malformed
      */
     public int advance(ByteBuf in, int from, int to, @Nullable DataSpans spans) {
         int at = from;
@@ -168,7 +168,6 @@ public final class ChunkedBody {
         return true;
     }
 
-    /** Whether the last byte of the body was seen. */
     public boolean isFinished() {
         return state == State.FINISHED;
     }

@@ -5,7 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Finds control characters eight bytes at a time: one pass finds the end of a line and proves the rest of it clean. */
+/** Finds control characters eight bytes at a time, so that one pass both validates a line and finds its end. */
 final class ControlScan {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
@@ -20,7 +20,7 @@ final class ControlScan {
         int at = from;
         for (; at + Long.BYTES <= to; at += Long.BYTES) {
             long word = (long) LONGS.get(bytes, at);
-            // a borrow can only mark bytes above a true hit, so the lowest mark is exact
+            // A borrow can only flag bytes above a true match, so the lowest flag is exact.
             long below = (word - SPACES) & ~word & HIGH_BITS;
             long other = word ^ DELETES;
             long delete = (other - ONES) & ~other & HIGH_BITS;
@@ -39,7 +39,7 @@ final class ControlScan {
         return (value >= 0 && value < 0x20) || value == 0x7f;
     }
 
-    /** Eight bytes as a little-endian number, for comparing short constants at once. */
+    /** Reads eight bytes as a little-endian number, to compare short constants in one step. */
     static long word(byte[] bytes, int at) {
         return (long) LONGS.get(bytes, at);
     }

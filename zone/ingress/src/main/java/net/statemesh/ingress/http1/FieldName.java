@@ -3,7 +3,7 @@ package net.statemesh.ingress.http1;
 
 import org.jspecify.annotations.Nullable;
 
-/** Headers a proxy must know; all others are {@link #OTHER} and pass through unread. */
+/** The headers that the proxy interprets. All others are {@link #OTHER}. */
 public enum FieldName {
     OTHER(null),
     HOST("host"),
@@ -22,7 +22,7 @@ public enum FieldName {
     X_FORWARDED("x-forwarded-for"),
     X_REAL_IP("x-real-ip"),
     X_REQUEST_ID("x-request-id"),
-    /** A name that some back ends would read as one of the above because they take {@code _} for {@code -}. */
+    /** A name that some backends would read as one of the above, because they treat {@code _} as {@code -}. */
     LOOK_ALIKE(null);
 
     private static final int SLOTS = 256;
@@ -41,14 +41,14 @@ public enum FieldName {
         }
     }
 
-    @SuppressWarnings("ImmutableEnumChecker") // never written after construction; an array so that comparing is cheap
+    @SuppressWarnings("ImmutableEnumChecker") // never modified; an array is cheap to compare
     private final byte[] name;
 
     FieldName(@Nullable String name) {
         this.name = name == null ? new byte[0] : Ascii.bytes(name);
     }
 
-    /** Whether the header concerns one connection only (RFC 9110, 7.6.1) and is never passed on. */
+    /** Whether the header applies to one connection only and is never forwarded (RFC 9110, 7.6.1). */
     public boolean isHopByHop() {
         return switch (this) {
             case CONNECTION, KEEP_ALIVE, PROXY_CONNECTION, TE, UPGRADE, HTTP2_SETTINGS -> true;
@@ -67,7 +67,6 @@ public enum FieldName {
         };
     }
 
-    /** The header of this name. */
     public static FieldName named(String name) {
         byte[] bytes = Ascii.bytes(name);
         int hash = 0;
@@ -77,7 +76,7 @@ public enum FieldName {
         return of(bytes, 0, bytes.length, hash);
     }
 
-    /** The header called {@code bytes[from, to)}; null where that is no name in lower case, as HTTP/2 wants them. */
+    /** Looks up {@code bytes[from, to)}. Returns null unless it is a valid lower-case name, as HTTP/2 requires. */
     public static @Nullable FieldName ofLowerCase(byte[] bytes, int from, int to) {
         int hash = 0;
         for (int at = from; at < to; at++) {
@@ -89,16 +88,12 @@ public enum FieldName {
         return from == to ? null : of(bytes, from, to, hash);
     }
 
-    /** Next state of the hash that {@link #of} wants, one folded byte at a time, starting at 0. */
+    /** Adds one folded byte to the hash for {@link #of}. The initial state is 0. */
     static int hash(int state, byte folded) {
         return state * 31 + folded;
     }
 
-    /**
-     * The header called {@code bytes[from, to)}.
-     *
-     * @param hash of the folded name
-     */
+    /** Looks up {@code bytes[from, to)}, given the hash of the folded name. */
     static FieldName of(byte[] bytes, int from, int to, int hash) {
         for (int slot = slot(hash); TABLE[slot] != null; slot = (slot + 1) % SLOTS) {
             if (matches(bytes, from, to, TABLE[slot].name, true)) {

@@ -6,13 +6,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Header lines as positions in a byte array that somebody else owns. Reused for every message of an event loop: valid until the
- * next one is parsed.
+ * Parsed header lines, stored as offsets into the caller's byte array. An event loop reuses one instance, so the
+ * content is valid only until the next parse.
  */
 public sealed class Fields permits MessageHead {
-    /** The bytes end before the head does. */
+    /** More bytes are needed. */
     public static final int INCOMPLETE = 0;
-    /** See {@link #refusal()}. */
+    /** The input is invalid; see {@link #refusal()}. */
     public static final int REFUSED = -1;
 
     byte[] bytes = new byte[0];
@@ -37,7 +37,7 @@ public sealed class Fields permits MessageHead {
     /**
      * Parses header lines up to and including the empty line.
      *
-     * @return index behind the empty line, {@link #INCOMPLETE} or {@link #REFUSED}
+     * @return the index after the empty line, {@link #INCOMPLETE} or {@link #REFUSED}
      */
     public final int parseFields(byte[] source, int from, int to) {
         bytes = source;
@@ -98,7 +98,7 @@ public sealed class Fields permits MessageHead {
         return lineEnd;
     }
 
-    /** Index behind CR LF of the line, whose bytes are then free of control characters. */
+    /** Returns the index after the line's CR LF, rejecting control characters other than tab. */
     final int endOfLine(int from, int to) {
         int at = ControlScan.next(bytes, from, to);
         while (at < to && bytes[at] == '\t') {
@@ -128,12 +128,10 @@ public sealed class Fields permits MessageHead {
         return REFUSED;
     }
 
-    /** Why the last parse was {@link #REFUSED}. */
     public final Refusal refusal() {
         return Objects.requireNonNull(refusal, "nothing was refused");
     }
 
-    /** Number of header lines. */
     public final int count() {
         return count;
     }
@@ -159,12 +157,11 @@ public sealed class Fields permits MessageHead {
         return valueEnd[field];
     }
 
-    /** The array all positions refer to. */
+    /** The array that all offsets refer to. */
     public final byte[] bytes() {
         return bytes;
     }
 
-    /** A header's name as it was sent. */
     public final String nameText(int field) {
         return text(nameStart[field], nameEnd[field]);
     }
@@ -173,7 +170,7 @@ public sealed class Fields permits MessageHead {
         return text(valueStart[field], valueEnd[field]);
     }
 
-    /** The values of all lines of a name, given in lower case, with commas between them; empty where there is none. */
+    /** Returns the comma-separated values of all lines with this name, or an empty string. */
     public final String value(String name) {
         String all = "";
         for (int field = 0; field < count; field++) {
@@ -189,7 +186,7 @@ public sealed class Fields permits MessageHead {
         return FieldName.matches(bytes, nameStart[field], nameEnd[field], name, true);
     }
 
-    /** The same for the beginning of its name. */
+    /** Like {@link #isNamed}, but matches a prefix. */
     public final boolean beginsWith(int field, byte[] name) {
         return FieldName.matches(bytes, nameStart[field], nameEnd[field], name, false);
     }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.http1;
 
-/** What requests and responses share: framing of the body and options of the connection. */
+/** The start line and headers of a request or response. Parses their body framing and connection options. */
 public abstract sealed class MessageHead extends Fields permits RequestHead, ResponseHead {
-    /** {@link #contentLength()} of a message without that header. */
     public static final long NO_LENGTH = -1;
 
     private static final int MAX_LENGTH_DIGITS = 18;
@@ -26,7 +25,7 @@ public abstract sealed class MessageHead extends Fields permits RequestHead, Res
         super(maxFields);
     }
 
-    /** Reads framing and connection headers after {@link #parseFields}; false when they are refused. */
+    /** Reads framing and connection headers after {@link #parseFields}. Returns false if they are invalid. */
     final boolean readFraming() {
         contentLength = NO_LENGTH;
         chunked = false;
@@ -72,7 +71,7 @@ public abstract sealed class MessageHead extends Fields permits RequestHead, Res
     }
 
     private boolean readTransferEncoding(int field) {
-        // HTTP/1.0 knows no chunks: one side would read on where the other sees a new message
+        // HTTP/1.0 has no chunks, so two parsers could disagree on where the message ends.
         if (chunked || http10 || !Ascii.equalsIgnoreCase(bytes, valueStart(field), valueEnd(field), CHUNKED)) {
             refuse(Refusal.BAD_TRANSFER_ENCODING);
             return false;
@@ -113,7 +112,7 @@ public abstract sealed class MessageHead extends Fields permits RequestHead, Res
         }
     }
 
-    /** Whether a {@code Connection} header names this one, so that it is not passed on (RFC 9110, 7.6.1). */
+    /** Whether a {@code Connection} header lists this field, which is then not forwarded (RFC 9110, 7.6.1). */
     public final boolean isNamedByConnection(int field) {
         if (!namesFields || name(field) != FieldName.OTHER) {
             return false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.http1;
 
-/** Why a message is not accepted, with the status a client gets for it. */
+/** The reasons for rejecting a malformed or unsupported message, with their HTTP status. */
 public enum Refusal {
     BARE_LINE_FEED(400, "a line ends in LF without CR"),
     BARE_CARRIAGE_RETURN(400, "a CR is not followed by LF"),
@@ -22,7 +22,7 @@ public enum Refusal {
     HEAD_TOO_LARGE(431, "the headers are too large"),
     VERSION_NOT_SUPPORTED(505, "the version is neither HTTP/1.1 nor HTTP/1.0");
 
-    /** What a client may use instead of a method that is not allowed; others are passed on as well. */
+    /** The value of the {@code Allow} header. Other methods, except CONNECT and TRACE, are forwarded too. */
     public static final String ALLOWED_METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
 
     private final int status;
@@ -37,7 +37,7 @@ public enum Refusal {
         return status;
     }
 
-    /** What is wrong, as part of a sentence. */
+    /** Describes the problem in a clause for error messages. */
     public String sentence() {
         return sentence;
     }

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** Head of a request (RFC 9112, 3). */
+/** The request line and headers (RFC 9112, 3). */
 public final class RequestHead extends MessageHead {
     private static final long HTTP_1_1 = ControlScan.word(Ascii.bytes("HTTP/1.1"), 0);
     private static final long HTTP_1_0 = ControlScan.word(Ascii.bytes("HTTP/1.0"), 0);
@@ -25,7 +25,7 @@ public final class RequestHead extends MessageHead {
     private int portStart;
     private boolean upgrade;
     private boolean expectsContinue;
-    private boolean hasLetters;
+    private boolean hasNonAscii;
     private boolean hasNoPath;
     private int accept;
     private int requestId;
@@ -34,15 +34,11 @@ public final class RequestHead extends MessageHead {
         super(maxFields);
     }
 
-    /**
-     * Parses one head.
-     *
-     * @return index behind the head, {@link #INCOMPLETE} or {@link #REFUSED}
-     */
+    /** Returns the index after the parsed head, {@link #INCOMPLETE} or {@link #REFUSED}. */
     public int parse(byte[] source, int from, int to) {
         bytes = source;
         start = from;
-        // one empty line before a request is what old clients send behind a body (RFC 9112, 2.2)
+        // Skip one empty line, which old clients send after a body (RFC 9112, 2.2).
         if (from < to && source[from] == '\r') {
             if (from + 1 == to) {
                 return INCOMPLETE;
@@ -78,7 +74,7 @@ public final class RequestHead extends MessageHead {
         while (at < to && !(bytes[at] >= 0 && bytes[at] <= ' ') && bytes[at] != 0x7f) {
             all |= bytes[at++];
         }
-        hasLetters = all < 0;
+        hasNonAscii = all < 0;
         if (at == to) {
             return INCOMPLETE;
         }
@@ -131,7 +127,7 @@ public final class RequestHead extends MessageHead {
             return false;
         }
         hasNoPath = at == targetEnd || bytes[at] == '?';
-        // that means the root (RFC 9110, 4.2.3), whose name stands at the end of the scheme
+        // An empty path means "/" (RFC 9110, 4.2.3), so point at the scheme's last slash.
         pathStart = hasNoPath ? target + scheme - 1 : at;
         return readAuthority(target + scheme, at);
     }
@@ -235,7 +231,7 @@ public final class RequestHead extends MessageHead {
         return true;
     }
 
-    /** Whether sending it twice does what sending it once does (RFC 9110, 9.2.2). */
+    /** Whether the method is idempotent (RFC 9110, 9.2.2). */
     public boolean isIdempotent() {
         return is("GET") || is("HEAD") || is("PUT") || is("DELETE") || is("OPTIONS");
     }
@@ -244,7 +240,7 @@ public final class RequestHead extends MessageHead {
         return isChunked() || contentLength() > 0;
     }
 
-    /** A WebSocket handshake; other upgrades are not passed on. */
+    /** Whether this is a WebSocket handshake. Other upgrades are not forwarded. */
     public boolean isUpgrade() {
         return upgrade;
     }
@@ -257,17 +253,16 @@ public final class RequestHead extends MessageHead {
         return methodEnd;
     }
 
-    /** Whether the client waits for a word before it sends the body (RFC 9110, 10.1.1). */
+    /** Whether the client waits for 100 Continue before it sends the body (RFC 9110, 10.1.1). */
     public boolean expectsContinue() {
         return expectsContinue;
     }
 
-    /** Index of the path. */
     public int pathStart() {
         return pathStart;
     }
 
-    /** Index behind the path without its query. */
+    /** Index after the path, excluding the query. */
     public int pathEnd() {
         if (hasNoPath) {
             return pathStart + 1;
@@ -279,19 +274,19 @@ public final class RequestHead extends MessageHead {
         return at;
     }
 
-    /** Writes path and query; letters that are not ASCII, as people type them, come out percent-encoded (RFC 3986, 2.1). */
+    /** Writes the path and query, percent-encoding non-ASCII bytes (RFC 3986, 2.1). */
     public void writeTarget(ByteBuf out) {
         int pathEnd = pathEnd();
         write(pathStart, pathEnd, out);
         write(hasNoPath ? authorityEnd : pathEnd, targetEnd, out);
     }
 
-    /** With its question mark; empty where there is none. */
+    /** Returns the query including its question mark, or an empty string. */
     public String query() {
         return target(pathEnd() - pathStart);
     }
 
-    /** What {@link #writeTarget} writes, without the first bytes of the path. */
+    /** Returns the output of {@link #writeTarget} without the first {@code skippedBytes} of the path. */
     public String target(int skippedBytes) {
         ByteBuf out = Unpooled.buffer(targetEnd - start);
         int pathEnd = pathEnd();
@@ -301,7 +296,7 @@ public final class RequestHead extends MessageHead {
     }
 
     private void write(int from, int to, ByteBuf out) {
-        if (!hasLetters) {
+        if (!hasNonAscii) {
             out.writeBytes(bytes, from, to - from);
             return;
         }
@@ -315,7 +310,7 @@ public final class RequestHead extends MessageHead {
         }
     }
 
-    /** Host without port, in the case it was sent. */
+    /** Index of the host, whose case is not normalized. */
     public int hostStart() {
         return hostStart;
     }
@@ -324,7 +319,7 @@ public final class RequestHead extends MessageHead {
         return hostEnd;
     }
 
-    /** Index behind {@code host:port}. */
+    /** Index after {@code host:port}. */
     public int authorityEnd() {
         return authorityEnd;
     }
@@ -338,9 +333,9 @@ public final class RequestHead extends MessageHead {
         return pathStart != methodEnd + 1;
     }
 
-    /** Whether request line and Host cannot be passed on as they are. */
+    /** Whether the request line and Host header must be rewritten for forwarding. */
     public boolean isWrittenAnew() {
-        return hasLetters || http10 || isAbsolute();
+        return hasNonAscii || http10 || isAbsolute();
     }
 
     /** Index of the first header line. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.http1;
 
-/** Head of a response (RFC 9112, 4). */
+/** The status line and headers (RFC 9112, 4). Loose syntax is normalized by {@link LooseResponse}. */
 public final class ResponseHead extends MessageHead {
     private static final long HTTP_1_1 = ControlScan.word(Ascii.bytes("HTTP/1.1"), 0);
     private static final long HTTP_1_0 = ControlScan.word(Ascii.bytes("HTTP/1.0"), 0);
@@ -16,17 +16,13 @@ public final class ResponseHead extends MessageHead {
         super(maxFields);
     }
 
-    /**
-     * Parses one head.
-     *
-     * @return index behind the head, {@link #INCOMPLETE} or {@link #REFUSED}
-     */
+    /** Returns the index after the parsed head, {@link #INCOMPLETE} or {@link #REFUSED}. */
     public int parse(byte[] source, int from, int to) {
         int end = parseStrictly(source, from, to);
         if (end != REFUSED || refusal() == Refusal.BAD_START_LINE) {
             return end;
         }
-        LooseAnswer loose = LooseAnswer.read(source, from, to);
+        LooseResponse loose = LooseResponse.read(source, from, to);
         boolean accepted = loose.end() > 0 && parseStrictly(loose.bytes(), 0, loose.bytes().length) > 0;
         return accepted || loose.end() == INCOMPLETE ? loose.end() : REFUSED;
     }
@@ -70,12 +66,11 @@ public final class ResponseHead extends MessageHead {
         return status;
     }
 
-    /** An answer before the answer (1xx), without a body. */
     public boolean isInformational() {
         return status < 200;
     }
 
-    /** Whether a body follows, given what was asked (RFC 9112, 6.3). */
+    /** Whether a body follows (RFC 9112, 6.3). {@code answersHead} is true if the request's method was HEAD. */
     public boolean hasBody(boolean answersHead) {
         return !answersHead && status >= 200 && status != 204 && status != 304 && contentLength() != 0;
     }

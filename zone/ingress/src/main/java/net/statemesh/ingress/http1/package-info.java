@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * HTTP/1 at the level of bytes (RFC 9112), for a proxy: heads are parsed in place and judged strictly, because a message that two
- * parsers read differently is how requests are smuggled. Nothing here does I/O.
+ * A byte-level HTTP/1 parser (RFC 9112) without I/O. A message's <em>head</em> is its start line and headers. Heads are
+ * parsed in place and strictly, because disagreement between parsers enables request smuggling.
  */
 @NullMarked
 package net.statemesh.ingress.http1;

@@ -10,15 +10,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Counts for all limits of a router, in a table of fixed size: of each key only the moment at which its bucket is full again (GCRA). Where there is
- * no room, the key that is nearest to that moment is forgotten, so a flood from many addresses does not free those who are far over their limit.
+ * Thread-safe token buckets for all rate limits of a router, in a fixed-size table. Each key stores only the time at
+ * which its bucket is full again (GCRA). A full set evicts the key with the earliest such time, so a flood from many
+ * addresses does not reset clients that are far over their limit.
  */
 public final class Buckets {
     private static final int SETS = 1 << 14;
     private static final int WAYS = 8;
     private static final int LOCKS = 64;
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /** One IPv6 customer may have a /56 or a /48: these get so many times the limit of a /64. */
+    /** An IPv6 client may own a /56 or a /48. These prefixes get a multiple of the limit of a /64. */
     private static final int OF_A_56 = 4;
 
     private static final int OF_A_48 = 16;
@@ -29,13 +30,13 @@ public final class Buckets {
     private final InstantSource clock;
     private final long seed;
 
-    /** @param seed secret, so that nobody can aim at another's place in the table */
+    /** The {@code seed} must be secret, so that clients cannot provoke hash collisions. */
     public Buckets(InstantSource clock, long seed) {
         this.clock = clock;
         this.seed = seed;
     }
 
-    /** Tells what is limited from everything else. */
+    /** Returns the key that identifies a named limit. */
     public long subject(String name) {
         long key = seed;
         for (int i = 0; i < name.length(); i++) {
@@ -44,22 +45,22 @@ public final class Buckets {
         return key;
     }
 
-    /** Takes one for a client: 0 when it had one, else the nanoseconds until it has. */
+    /** Takes a token from a client's bucket. Returns 0 on success, or the nanoseconds until one is available. */
     public long take(long subject, InetAddress client, Rate rate) {
         return count(subject, client, rate, 1, false);
     }
 
-    /** The same for all clients together. */
+    /** Takes a token from the bucket that all clients share. */
     public long take(long subject, Rate rate) {
         return count(subject, rate, 1, false);
     }
 
-    /** Takes what is sent already, also beyond the burst: the nanoseconds until the debt is paid. */
+    /** Charges for traffic already sent, even beyond the burst. Returns the nanoseconds until the debt is repaid. */
     public long charge(long subject, Rate rate, long count) {
         return count(subject, rate, count, true);
     }
 
-    /** The same for one client. */
+    /** Charges one client's bucket. */
     public long charge(long subject, InetAddress client, Rate rate, long count) {
         return count(subject, client, rate, count, true);
     }
@@ -83,11 +84,11 @@ public final class Buckets {
         long key = mix(subject);
         int set = (int) key & (SETS - 1);
         long now = clock.millis() * NANOS_PER_MILLI;
-        // rounded as what is taken, so that a burst has exactly its count
+        // Round as a single token does, so that the burst has exactly its size.
         long burstNanos = onCredit ? rate.nanosFor(rate.burst()) : rate.nanosFor(1) * rate.burst();
         synchronized (locks.get(set % LOCKS)) {
             int slot = slot(set, key);
-            // more than that is owed only after the clock was set back, or the limit raised
+            // The debt exceeds this only if the clock was set back or the limit was raised.
             long most = burstNanos + (onCredit ? TimeUnit.MINUTES.toNanos(1) : 0);
             long owed = Math.clamp(fullAtNanos[slot] - now, 0, most);
             long wait = Math.max(0, owed + rate.nanosFor(count) - burstNanos);

@@ -3,15 +3,18 @@ package net.statemesh.ingress.limit;
 
 import java.net.InetAddress;
 
-/** What one client may begin at a router, whichever applications it wants. An office behind one address stays below it; the machine itself is free. */
+/**
+ * Per-client rate limits across all applications. They leave enough for an office behind one address. Loopback is
+ * exempt.
+ */
 public final class ClientRates {
     public static final Rate CONNECTIONS = new Rate(400, 2000);
-    /** Those that the router ends. One address can have a twentieth of a processor with them. */
+    /** TLS handshakes that the router terminates. This rate costs about 5% of a CPU. */
     public static final Rate HANDSHAKES = new Rate(200, 1000);
-    /** Of DNS over UDP. More are told to ask over TCP, which no forged address can. */
+    /** DNS queries over UDP. Excess queries are sent to TCP, which a spoofed address cannot use. */
     public static final Rate QUESTIONS = new Rate(500, 2000);
 
-    /** Of handshakes that are begun and not finished. The same ClientHello again and again costs its sender nothing. */
+    /** Abandoned handshakes. Replaying a ClientHello costs its sender nothing. */
     private static final Rate WASTE = new Rate(40, 400);
 
     private static final int WASTE_OF_AN_ABUSE = 200;
@@ -42,7 +45,10 @@ public final class ClientRates {
         waste(client, 1);
     }
 
-    /** A connection was ended for a flood of frames. Who comes back for more gets no handshake for a while; one slip costs nothing. */
+    /**
+     * Penalizes a connection closed for flooding. A single penalty has no effect, but repeats block handshakes for a
+     * while.
+     */
     public void abused(InetAddress client) {
         waste(client, WASTE_OF_AN_ABUSE);
     }

@@ -3,7 +3,7 @@ package net.statemesh.ingress.limit;
 
 import java.time.InstantSource;
 
-/** What all event loops count in. */
+/** The rate limiters and counters that all event loops share. */
 public record Meter(Buckets buckets, ClientRates clients, Refusals refusals, ApplicationUsage usage) {
     public Meter(Buckets buckets, ClientRates clients, Refusals refusals) {
         this(buckets, clients, refusals, new ApplicationUsage());

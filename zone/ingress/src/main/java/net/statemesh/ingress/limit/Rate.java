@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.limit;
 
-/**
- * So many in a second, after a burst.
- *
- * @param perSecond may be less than one
- */
+/** A sustained rate, which may be below one per second, and a burst size. */
 public record Rate(double perSecond, long burst) {
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Who was turned away from which application, and why, since they were taken last. Bounded whatever comes. */
+/** Counts rejections by application, client and reason since the last {@link #take}, in bounded memory. */
 public final class Refusals {
     private static final int MAX_APPLICATIONS = 1000;
-    /** Of one application; the others are counted together. */
+    /** Per application. Further clients are aggregated. */
     private static final int MAX_CLIENTS = 8;
 
     /**
-     * One kind of refusal.
+     * The key of a counter.
      *
      * @param client an IPv4 address, an IPv6 /64, or {@code others}
      */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How much clients may send, and who was refused. */
+/** Rate limits, and counters of usage and rejections. */
 @NullMarked
 package net.statemesh.ingress.limit;
 

@@ -34,7 +34,7 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
 
-/** Answers for the zone's domain over UDP and TCP. */
+/** The authoritative DNS server for the zone's domain, over UDP and TCP. */
 public final class NameServer {
     private static final int MAX_QUESTION_BYTES = 4096;
     private static final int MAX_MESSAGE_BYTES = 65_535;
@@ -48,7 +48,7 @@ public final class NameServer {
     private final RouterProbes probes = new RouterProbes();
     private final AtomicInteger turn = new AtomicInteger();
 
-    /** {@code routers} are those that are well, for a zone whose settings name no addresses. */
+    /** {@code routers} supplies the healthy routers, which are used if the zone settings list no addresses. */
     public NameServer(
             Supplier<@Nullable ZoneSettings> zone,
             Supplier<List<InetAddress>> routers,
@@ -76,7 +76,10 @@ public final class NameServer {
         return probes.probe(zone.get(), controlMachines);
     }
 
-    /** Empty for what is no question, and while the zone has no public names: an answer to an answer could go on for ever. */
+    /**
+     * Returns empty for malformed input, while public DNS is off, and for DNS responses, since replying to those could
+     * loop forever.
+     */
     private Optional<byte[]> answer(ByteBuf bytes, ToIntFunction<Message> maxBytes) {
         ZoneSettings settings = zone.get();
         try {
@@ -107,7 +110,10 @@ public final class NameServer {
                 label -> proofs.apply(label + "." + domain));
     }
 
-    /** For a datagram socket. Who asks too often gets no more than he sent, and the sign to ask over TCP. */
+    /**
+     * Returns the UDP handler. For a client over its rate limit, responses are truncated to the query's size, which
+     * sends it to TCP.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // a datagram may be lost
     public ChannelHandler overUdp() {
         return new SimpleChannelInboundHandler<DatagramPacket>() {
@@ -126,12 +132,12 @@ public final class NameServer {
 
             @Override
             public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-                // one datagram that cannot be read or sent ends nothing
+                // One failed datagram must not close the socket.
             }
         };
     }
 
-    /** For a connection (RFC 7766). */
+    /** Returns the TCP handler (RFC 7766). */
     public ChannelHandler overTcp() {
         return new ChannelInitializer<>() {
             @Override
@@ -141,13 +147,13 @@ public final class NameServer {
                         .addLast(
                                 new ReadTimeoutHandler(IDLE_SECONDS),
                                 new LengthFieldPrepender(Short.BYTES),
-                                new Questions());
+                                new TcpQueryHandler());
             }
         };
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a write that fails comes to exceptionCaught
-    private final class Questions extends SimpleChannelInboundHandler<ByteBuf> {
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write reaches exceptionCaught
+    private final class TcpQueryHandler extends SimpleChannelInboundHandler<ByteBuf> {
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, ByteBuf question) {
             answer(question, _ -> MAX_MESSAGE_BYTES)

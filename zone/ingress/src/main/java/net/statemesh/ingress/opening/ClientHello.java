@@ -8,9 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the server name in the first message of TLS (RFC 8446, 4.1.2), in however many records and segments it comes. Takes no byte away. */
+/**
+ * Extracts the server name from a TLS ClientHello (RFC 8446, 4.1.2), which may span several records and segments. It
+ * consumes no input.
+ */
 public final class ClientHello {
-    /** With the heads of its records. Those with post-quantum keys have two kibibytes. */
+    /** Includes record headers. A ClientHello with post-quantum keys has about 2 KiB. */
     public static final int MAX_BYTES = 32 << 10;
 
     private static final int HANDSHAKE = 22;
@@ -24,10 +27,10 @@ public final class ClientHello {
     private int seenBytes;
 
     /**
-     * Looks at all that has come.
+     * Parses the bytes received so far.
      *
-     * @return the name in lower case, empty for a hello without one; null while the hello is not whole
-     * @throws ProtocolException for anything else
+     * @return the lower-case name, an empty string if there is none, or null if more bytes are needed
+     * @throws ProtocolException if the input is not a valid ClientHello
      */
     public @Nullable String read(ByteBuf in) throws ProtocolException {
         while (!isWhole()) {
@@ -71,7 +74,7 @@ public final class ClientHello {
             int type = extensions.readUnsignedShort();
             ByteBuf content = extensions.readSlice(extensions.readUnsignedShort());
             if (type == SERVER_NAME) {
-                content.skipBytes(Short.BYTES + 1); // length of the list, and the only type there is
+                content.skipBytes(Short.BYTES + 1); // the list length and the name type
                 String name = content.readString(content.readUnsignedShort(), StandardCharsets.US_ASCII)
                         .toLowerCase(Locale.ROOT);
                 return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;

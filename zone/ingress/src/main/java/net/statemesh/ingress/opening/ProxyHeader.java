@@ -13,7 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** HAProxy's PROXY protocol: who the client is, and whom it has called. */
+/** The client and server addresses of a connection, as carried by HAProxy's PROXY protocol. */
 public record ProxyHeader(InetSocketAddress client, InetSocketAddress server) {
     private static final byte[] V1 = "PROXY ".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] V2 = "\r\n\r\n\0\r\nQUIT\n".getBytes(StandardCharsets.US_ASCII);
@@ -29,10 +29,10 @@ public record ProxyHeader(InetSocketAddress client, InetSocketAddress server) {
     private static final int IPV6_BYTES = 16;
 
     /**
-     * Takes a header of either version from the buffer.
+     * Consumes a header of either version.
      *
-     * @param own those of the connection: they count where a balancer speaks for itself
-     * @return null while it is not whole
+     * @param own the socket's addresses, returned if the header carries none
+     * @return null if more bytes are needed
      */
     public static @Nullable ProxyHeader read(ByteBuf in, ProxyHeader own) throws ProtocolException {
         try {
@@ -80,7 +80,7 @@ public record ProxyHeader(InetSocketAddress client, InetSocketAddress server) {
         }
         int command = in.skipBytes(V2.length).readUnsignedByte();
         int family = in.readUnsignedByte() & 0xf0;
-        // by its length: balancers of clouds add fields of their own
+        // Use the declared length, because cloud load balancers append their own fields.
         ByteBuf rest = in.readSlice(in.readUnsignedShort());
         if (command != V2_LOCAL && command != V2_PROXY) {
             throw new ProtocolException("a PROXY header of another version");
@@ -123,7 +123,7 @@ public record ProxyHeader(InetSocketAddress client, InetSocketAddress server) {
         return NetUtil.bytesToIpAddress(bytes(address));
     }
 
-    /** In the client's family; a server of the other one, as a socket for both is, is nobody. */
+    /** Returns the address in the client's family, or zeros if it has the other family, as on a dual-stack socket. */
     private byte[] bytes(InetSocketAddress address) {
         byte[] own = address.getAddress().getAddress();
         int size = isIpv4() ? IPV4_BYTES : IPV6_BYTES;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a connection begins with, read before anybody answers: a PROXY header, PostgreSQL's request for TLS, a ClientHello. */
+/** Parsers for the first bytes of a connection: a PROXY header, PostgreSQL's TLS request, or a ClientHello. */
 @NullMarked
 package net.statemesh.ingress.opening;
 

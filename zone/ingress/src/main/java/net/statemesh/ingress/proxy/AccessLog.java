@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the access log behind the event loops' backs: a bounded queue, one writer, one old file kept. When the disk is too slow
- * lines are dropped and counted; requests never wait.
+ * Writes the access log on its own thread from a bounded queue, and keeps one rotated file. If the disk is too slow,
+ * lines are dropped and counted, so requests never wait.
  */
 public final class AccessLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
     private static final int MAX_QUEUED_BLOCKS = 256;
     private static final long CLOSE_SECONDS = 5;
-    /** It names who asked for what. */
+    /** The log contains client addresses and paths. */
     private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"));
 
@@ -43,7 +43,7 @@ public final class AccessLog implements AutoCloseable {
     private final BlockingQueue<byte[]> queue = new ArrayBlockingQueue<>(MAX_QUEUED_BLOCKS);
     private @Nullable Thread writer;
 
-    /** @param file absent: no access log; {@code -}: standard output, which somebody else keeps and shortens */
+    /** A null {@code file} disables the log, and {@code -} selects standard output. */
     public AccessLog(@Nullable Path file, long maxBytes, InstantSource clock) {
         this.file = file;
         this.maxBytes = maxBytes;
@@ -78,7 +78,7 @@ public final class AccessLog implements AutoCloseable {
         }
     }
 
-    /** The open file. Lines that cannot be written are lost; with the next ones the file is opened anew. */
+    /** The open file. After a failed write, those lines are lost and the next write reopens the file. */
     private final class Output {
         private final Path target;
         private @Nullable FileChannel channel;
@@ -91,7 +91,7 @@ public final class AccessLog implements AutoCloseable {
         void append(byte[] lines) {
             try {
                 ByteBuffer bytes = ByteBuffer.wrap(lines);
-                FileChannel open = withRoomFor(lines.length);
+                FileChannel open = rotatedFor(lines.length);
                 while (bytes.hasRemaining()) {
                     open.write(bytes);
                 }
@@ -105,7 +105,7 @@ public final class AccessLog implements AutoCloseable {
             }
         }
 
-        private FileChannel withRoomFor(int bytes) throws IOException {
+        private FileChannel rotatedFor(int bytes) throws IOException {
             FileChannel open = channel == null ? open(target) : channel;
             channel = open;
             if (open.size() + bytes > maxBytes && open.size() > 0) {
@@ -132,7 +132,7 @@ public final class AccessLog implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("resource") // standard output is the process's own, and stays open
+    @SuppressWarnings("resource") // standard output must stay open
     private static FileChannel open(Path target) throws IOException {
         if (target.equals(STANDARD_OUTPUT)) {
             return new FileOutputStream(FileDescriptor.out).getChannel();
@@ -147,7 +147,7 @@ public final class AccessLog implements AutoCloseable {
                 PRIVATE);
     }
 
-    /** Writes what is queued, then ends. */
+    /** Writes the queued lines and stops the writer. */
     @Override
     public void close() {
         Thread ending = writer;

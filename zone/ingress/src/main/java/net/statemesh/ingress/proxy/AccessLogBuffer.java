@@ -6,12 +6,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import net.statemesh.ingress.http1.Ascii;
 
-/** One event loop's lines of the access log until they are handed to the writer; filled without making objects. */
+/** Buffers one event loop's access log lines for the writer, without allocating per line. */
 final class AccessLogBuffer {
     private static final int BUFFER_BYTES = 32 << 10;
-    /** A longer path is cut. */
+    /** Longer values are truncated. */
     private static final int MAX_VALUE_BYTES = 512;
-    /** No line is longer. */
     private static final int MAX_LINE_BYTES = 4 << 10;
 
     private static final int MAX_NUMBER_DIGITS = 20;
@@ -83,7 +82,7 @@ final class AccessLogBuffer {
     }
 
     @SuppressWarnings(
-            "deprecation") // takes the low byte of each character: exactly what ASCII needs, and nothing is allocated
+            "deprecation") // copies each character's low byte, which suits ASCII and does not allocate
     private void ascii(String text) {
         text.getBytes(0, text.length(), buffer, length);
         length += text.length();
@@ -94,7 +93,7 @@ final class AccessLogBuffer {
         lines++;
     }
 
-    /** Hands the lines over; returns how many were dropped so far because the writer is behind. */
+    /** Passes the lines to the writer, and returns the total number of dropped lines. */
     long flush() {
         if (length > 0) {
             if (!log.offer(Arrays.copyOf(buffer, length))) {

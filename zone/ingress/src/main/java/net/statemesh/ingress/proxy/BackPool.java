@@ -18,14 +18,27 @@ import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.tls.BackendContexts;
 import org.jspecify.annotations.Nullable;
 
-/** One event loop's connections to one replica, and what it has learnt about it. */
+/**
+ * One event loop's connection pool for one replica.
+ *
+ * <p>An {@link Exchange} takes an idle connection or calls {@link #connect}. At most {@code maxPendingConnects}
+ * attempts run at once. Further exchanges wait in a bounded FIFO queue, which is served whenever an attempt finishes or
+ * a connection is returned. Exchanges that no longer wait are skipped there, so cancellation never searches the queue.
+ * For an HTTP/2 backend, each "connection" is a stream of the {@link H2cPool}.
+ *
+ * <p>After {@link #end}, the pool keeps no idle connections, and requests in flight have {@code drainSeconds} to
+ * finish. The loop discards the pool once it is unused, unless a route has revived it.
+ *
+ * <p>The pool is confined to its event loop. Only its {@link ReplicaState}, with the backoff and the total requests in
+ * flight, is shared between loops.
+ */
 final class BackPool {
     private static final int MAX_WAITING = 1024;
 
     private final RouterLoop loop;
     private final Endpoint endpoint;
     private final InetSocketAddress address;
-    // last in, first out: the rest grows old and is closed
+    // LIFO, so that surplus connections age out.
     private final ArrayDeque<Http1Back> idle = new ArrayDeque<>();
     private final ArrayDeque<Exchange> waiting = new ArrayDeque<>(0);
     private @Nullable H2cPool h2c;
@@ -41,20 +54,22 @@ final class BackPool {
         this.state = loop.replicas().of(endpoint);
     }
 
-    /** The connection used last, or null. */
     @Nullable
     Http1Back takeIdle() {
         return idle.pollFirst();
     }
 
-    /** The connection used last when that was at most a second ago: then it is hardly closed at the other end. */
+    /**
+     * Takes the newest idle connection if it was used within about a second, so that the replica is unlikely to have
+     * closed it.
+     */
     @Nullable
     Http1Back takeFresh(int tick) {
         Http1Back newest = idle.peekFirst();
         return newest != null && newest.idleSinceTick() >= tick - 1 ? idle.pollFirst() : null;
     }
 
-    /** Keeps a connection for reuse; false when it should be closed. */
+    /** Pools a connection. Returns false if the caller must close it. */
     boolean keep(Http1Back back) {
         if (hasEnded() || loop.isStopping() || idle.size() >= loop.limits().maxIdlePerReplica()) {
             return false;
@@ -67,7 +82,7 @@ final class BackPool {
         idle.remove(back);
     }
 
-    /** Opens a connection for an exchange, or lets it wait for its turn; false when too many wait. */
+    /** Opens a connection or queues the exchange. Returns false if the queue is full. */
     boolean connect(Exchange exchange) {
         if (pendingConnects < loop.limits().maxPendingConnects()) {
             open(exchange);
@@ -146,7 +161,6 @@ final class BackPool {
         return ready;
     }
 
-    /** Gives connections that are free, or may be opened, to those who wait, first come, first served. */
     void serveWaiting() {
         while (!waiting.isEmpty()) {
             boolean stillWaits = waiting.getFirst().waitsFor(this);
@@ -167,13 +181,12 @@ final class BackPool {
         state.markDown(loop.tick());
     }
 
-    /** A request got no answer: others come first for a while, and connections that may hang like that one are not used again. */
+    /** Deprioritizes the replica after a response timeout, and closes its idle connections, which may hang too. */
     void unresponsive() {
         state.markUnresponsive(loop.tick());
         closeIdle();
     }
 
-    /** Connections of HTTP/2, for gRPC. */
     H2cPool h2c() {
         if (h2c == null) {
             h2c = new H2cPool(loop, address, endpoint.transport());
@@ -181,12 +194,12 @@ final class BackPool {
         return h2c;
     }
 
-    /** Whether connecting failed a moment ago: others are tried first. */
+    /** Whether the replica failed recently, so that others are tried first. */
     boolean isDown() {
         return state.isDown(loop.tick());
     }
 
-    /** The replica has ended: nothing new, what is in flight may finish within a limit. */
+    /** Starts draining, because the replica has terminated. */
     void end() {
         endedTick = loop.tick();
         loop.replicas().forget(endpoint, state);
@@ -197,7 +210,7 @@ final class BackPool {
         }
     }
 
-    /** The routes name the replica again: it had not ended. */
+    /** Reverts {@link #end} when a route lists the replica again. */
     void revive() {
         endedTick = Integer.MAX_VALUE;
         ReplicaState current = loop.replicas().of(endpoint);
@@ -218,7 +231,6 @@ final class BackPool {
         return endedTick != Integer.MAX_VALUE;
     }
 
-    /** Whether requests in flight have had their time after the replica's end. */
     boolean isDrainOver(int tick) {
         return hasEnded() && tick - endedTick >= loop.limits().drainSeconds();
     }
@@ -237,7 +249,6 @@ final class BackPool {
         state.addInFlight(-1);
     }
 
-    /** Requests that the replica has of all event loops. */
     int inFlightEverywhere() {
         return state.inFlight();
     }

@@ -6,14 +6,17 @@ import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the replica for a request: not one that was tried already or is lost, rather not one that could not be reached a moment ago. */
+/**
+ * Chooses a replica for a request. It excludes replicas that were already tried or are on dead nodes, and avoids those
+ * that failed recently.
+ */
 final class Balancer {
     private Balancer() {}
 
-    /** @param tried replicas that this request has failed to reach; the first {@code triedCount} count */
+    /** Returns null if no replica is left. Only the first {@code triedCount} entries of {@code tried} are valid. */
     static @Nullable BackPool choose(RouterLoop loop, PathRoute route, @Nullable BackPool[] tried, int triedCount) {
         if (route.balancing() == Balancing.ROUND_ROBIN) {
-            // who is passed over has had its turn: else whoever comes next would get its requests, too
+            // A skipped replica uses up its turn. Otherwise its successor would get both shares.
             for (int i = 0; i < route.endpointCount(); i++) {
                 BackPool pool = candidate(loop, route.endpoint(route.nextTurn()), tried, triedCount);
                 if (pool != null && !pool.isDown()) {

@@ -8,14 +8,14 @@ import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
 import net.statemesh.ingress.http1.Ascii;
 
-/** Framing for bodies whose length is not known before they end (RFC 9112, 7.1). */
+/** Writes chunked transfer encoding (RFC 9112, 7.1). */
 final class Chunk {
     private static final byte[] CRLF = Ascii.bytes("\r\n");
     private static final byte[] LAST = Ascii.bytes("0\r\n\r\n");
 
     private Chunk() {}
 
-    /** Hands on the data as one chunk, in pieces; takes it over. Nothing comes of an empty one, which would be the end. */
+    /** Emits one chunk and takes ownership of the data. Empty data is skipped, because it would terminate the body. */
     static void write(ByteBuf data, ByteBufAllocator allocator, Consumer<ByteBuf> out) {
         if (data.isReadable()) {
             out.accept(ByteBufUtil.writeAscii(allocator, Integer.toHexString(data.readableBytes()) + "\r\n"));
@@ -26,7 +26,6 @@ final class Chunk {
         }
     }
 
-    /** The end of a body without trailers. */
     static ByteBuf last() {
         return Unpooled.wrappedBuffer(LAST);
     }

@@ -15,17 +15,17 @@ import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.rules.ClientAuthority;
 
-/** What is the same for all requests of one client connection. */
+/** The state shared by all requests of one client connection. */
 final class ClientConnection {
     private static final int ANNOUNCED_SECONDS = 86_400;
-    /** Of which a connection remembers its verdict: rules change while it lasts. */
+    /** Bounds the cache of verified subjects, since rules can change during a connection. */
     private static final int MAX_AUTHORITIES = 8;
 
     private final InetAddress ip;
     private final byte[] address;
     private final boolean secure;
     private final byte[] headers;
-    private final byte[] usualPort;
+    private final byte[] defaultPort;
     private String askingHost = "";
     private List<X509Certificate> certificates = List.of();
     private Map<ClientAuthority, Optional<String>> subjects = Map.of();
@@ -37,10 +37,10 @@ final class ClientConnection {
         address = Ascii.bytes(ip.getHostAddress());
         headers = Ascii.bytes("X-Forwarded-For: " + ip.getHostAddress() + "\r\nX-Forwarded-Proto: "
                 + (secure ? "https" : "http") + "\r\n");
-        usualPort = Ascii.bytes(secure ? "443" : "80");
+        defaultPort = Ascii.bytes(secure ? "443" : "80");
     }
 
-    /** An IPv4 client of a socket for both families shows as IPv4. */
+    /** Converts an IPv4-mapped address of a dual-stack socket to IPv4. */
     private static InetAddress plain(InetAddress address) {
         try {
             return InetAddress.getByAddress(address.getAddress());
@@ -49,7 +49,7 @@ final class ClientConnection {
         }
     }
 
-    /** This connection, or for a trusted proxy the same connection with the address of the client that the proxy reports. */
+    /** Returns this connection or, if the peer is a trusted proxy, a copy with the client address that it reports. */
     ClientConnection clientOf(RequestHead request, List<AddressRange> trustedProxies) {
         if (trustedProxies.isEmpty() || !AddressRange.anyHas(trustedProxies, ip)) {
             return this;
@@ -66,7 +66,7 @@ final class ClientConnection {
         return ip;
     }
 
-    /** For the access log. */
+    /** The address as text, for the access log. */
     byte[] address() {
         return address;
     }
@@ -76,19 +76,19 @@ final class ClientConnection {
         return headers;
     }
 
-    /** The port that a URL means that names none. */
-    byte[] usualPort() {
-        return usualPort;
+    /** The scheme's default port. */
+    byte[] defaultPort() {
+        return defaultPort;
     }
 
-    /** The client was asked for a certificate, and has the key of this chain; it may be empty. */
-    void showed(String host, List<X509Certificate> chain) {
+    /** Records the possibly empty certificate chain that the client presented for a host. */
+    void setClientCertificates(String host, List<X509Certificate> chain) {
         askingHost = host;
         certificates = chain;
         subjects = new HashMap<>();
     }
 
-    /** Whether another connection would do better. */
+    /** Whether the TLS handshake requested no certificate for this host, so the client must reconnect. */
     boolean wasNotAskedForACertificate(HostRoutes host) {
         return secure && !askingHost.equals(host.host());
     }
@@ -107,7 +107,7 @@ final class ClientConnection {
         announcement = "Alt-Svc: h3=\":" + port + "\"; ma=" + ANNOUNCED_SECONDS + "\r\n";
     }
 
-    /** A line for the first answer; empty from then on. */
+    /** Returns the {@code Alt-Svc} line once, and then an empty string. */
     String takeAnnouncement() {
         String line = announcement;
         announcement = "";

@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.ingress.Limits;
 
-/** Counts client connections, in all of a listener and per client address. */
+/** Limits concurrent client connections per listener and per client address. */
 public final class ConnectionLimits {
     private static final int NETWORK_BYTES = 8;
-    /** The last quarter of a listener is for clients with no more connections than this: else sixteen addresses could fill it. */
+    /** The per-address limit once a listener is three quarters full. Otherwise sixteen addresses could fill it. */
     private static final int FEW = 16;
 
     private final Limits limits;
@@ -30,12 +30,12 @@ public final class ConnectionLimits {
         return new ConnectionLimits(limits, new ConcurrentHashMap<>());
     }
 
-    /** For another listener: its own total, the same count per address. */
+    /** Returns limits with their own total, which share the per-address counts. */
     public ConnectionLimits forAnotherListener() {
         return new ConnectionLimits(limits, byAddress);
     }
 
-    /** Counts a connection for as long as it lasts, or closes it. */
+    /** Counts a connection until it closes, or closes it and returns false. */
     boolean admit(Channel channel, RouterLoop loop, InetAddress client) {
         boolean isProxy = loop.isTrustedProxy(client);
         if (loop.isStopping() || !(isProxy || loop.meter().clients().mayConnect(client)) || !enter(client, isProxy)) {
@@ -52,7 +52,7 @@ public final class ConnectionLimits {
         return true;
     }
 
-    /** Whether one more is accepted from there; then {@link #leave} must follow. */
+    /** Reserves a slot. If this succeeds, {@link #leave} must follow. */
     private boolean enter(InetAddress address, boolean isProxy) {
         int open = all.incrementAndGet();
         if (open > limits.maxConnections()) {
@@ -68,7 +68,7 @@ public final class ConnectionLimits {
         return true;
     }
 
-    /** Whoever has one IPv6 address has its whole /64 (RFC 6177). */
+    /** An IPv6 client controls its whole /64 (RFC 6177). */
     private static InetAddress network(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return address;

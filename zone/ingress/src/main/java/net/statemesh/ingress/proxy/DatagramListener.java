@@ -17,35 +17,35 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A UDP port whose answers come from the address that was asked. Of a socket for all addresses they come from the one that the kernel
- * likes, and clients drop them; so each address gets a socket of its own beside it.
+ * A UDP port that replies from the address to which the client sent. On a wildcard socket the kernel chooses the
+ * source, and clients drop replies from an unexpected one. Each local address therefore gets an additional socket.
  */
 public final class DatagramListener implements AutoCloseable {
     private final Supplier<Bootstrap> sockets;
     private final ChannelFuture first;
-    private final Map<InetAddress, ChannelFuture> beside = new HashMap<>();
+    private final Map<InetAddress, ChannelFuture> perAddress = new HashMap<>();
     private Set<InetAddress> wanted = Set.of();
     private boolean isClosed;
 
-    /** @param sockets each with a handler of its own */
+    /** Each bootstrap from {@code sockets} must have its own handler. */
     public DatagramListener(Supplier<Bootstrap> sockets, InetSocketAddress address) {
         this.sockets = sockets;
         first = sockets.get().bind(address);
     }
 
-    /** Fails where somebody else has the port. */
+    /** The future fails if the port is taken. */
     public ChannelFuture bound() {
         return first;
     }
 
-    /** These are the machine's now; one that cannot be bound yet is tried again the next time. Does not block. */
+    /** Sets the machine's current addresses, without blocking. A failed bind is retried by the next call. */
     public synchronized void answerFrom(Set<InetAddress> addresses) {
         wanted = isClosed ? Set.of() : addresses;
         first.addListener(_ -> follow());
     }
 
     private synchronized void follow() {
-        beside.entrySet().removeIf(each -> {
+        perAddress.entrySet().removeIf(each -> {
             boolean goes = each.getValue().cause() != null || !wanted.contains(each.getKey());
             if (goes) {
                 var _ = each.getValue().channel().close();
@@ -60,10 +60,10 @@ public final class DatagramListener implements AutoCloseable {
             ChannelOption<Boolean> shared = channel instanceof AbstractNioChannel
                     ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT)
                     : UnixChannelOption.SO_REUSEPORT;
-            // not before it is bound: two routers would share the port without a word
+            // Set this only after binding, or two routers could silently share the port.
             channel.config().setOption(shared, true);
             for (InetAddress address : wanted) {
-                beside.computeIfAbsent(
+                perAddress.computeIfAbsent(
                         address, _ -> sockets.get().option(shared, true).bind(address, local.getPort()));
             }
         }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import net.statemesh.ingress.http1.Refusal;
 
-/** The body of an answer that the router gives itself: a small page for people, JSON for programs that ask for it. */
+/** Renders the router's own error responses as HTML or JSON. */
 final class ErrorPage {
     private static final String HTML_TYPE = "text/html; charset=utf-8";
     private static final String JSON_TYPE = "application/json";
@@ -16,13 +16,12 @@ final class ErrorPage {
 
     private ErrorPage() {}
 
-    /** Whether a program asks: JSON is accepted and HTML is not. */
     static boolean wantsJson(String accept) {
         String lower = accept.toLowerCase(Locale.ROOT);
         return lower.contains("json") && !lower.contains("text/html");
     }
 
-    /** The same for a head as the replica gets it; looked up late, because most requests need no page. */
+    /** Checks the forwarded head. This is done lazily, because most requests need no error page. */
     static boolean wantsJson(ByteBuf head) {
         return head.toString(StandardCharsets.ISO_8859_1)
                 .lines()
@@ -30,10 +29,10 @@ final class ErrorPage {
                 .anyMatch(ErrorPage::wantsJson);
     }
 
-    /** What the head of its answer says about the page, each line with its end. */
+    /** Returns the page's header lines, each terminated by CR LF. */
     static String lines(Failure failure, boolean json) {
         return "Content-Type: " + (json ? JSON_TYPE : HTML_TYPE) + "\r\nCache-Control: no-store\r\n"
-                + (failure.isPassing() ? "Retry-After: 1\r\n" : "")
+                + (failure.isTransient() ? "Retry-After: 1\r\n" : "")
                 + (failure.status() == Refusal.METHOD_NOT_ALLOWED.status()
                         ? "Allow: " + Refusal.ALLOWED_METHODS + "\r\n"
                         : "");

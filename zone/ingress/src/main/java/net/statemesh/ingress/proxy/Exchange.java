@@ -16,28 +16,37 @@ import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way to a replica and its answer: choice of the replica, connection, retries. A connection of HTTP/1 uses one
- * exchange for all its requests, one after another.
+ * Proxies one request to a replica and streams the response back. An HTTP/1 connection reuses one exchange for its
+ * successive requests, while each stream has its own.
  *
- * <p>Retries: a replica that does not accept the connection has not seen the request, so the next one is tried ({@link Tries}). A connection
- * from the pool that breaks before the answer may have been closed by the replica just then: the request is sent once more over a
- * fresh one if sending it twice does no harm and none of its body is gone. Under the same conditions it goes to another replica when
- * the node of the one that it waits for is dead.
+ * <p>A request is admitted by {@link FairShares} and the route's rules, gets a replica from {@link ReplicaAttempts}, and attaches
+ * to a pooled or new {@link Http1Back}. A {@link Hold} parks it while the application sleeps. Body data is queued until
+ * a connection is attached. Backpressure works in both directions: when one side is not writable, reading from the
+ * other pauses.
+ *
+ * <p>A failed connection attempt is always retried, because the replica has not seen the request. Once sent, a request
+ * is retried only if it is idempotent and none of its body has been sent: once on a new connection if a pooled one
+ * broke before any response byte, or on another replica if the node died. Retries use the current route table. A
+ * failure before the response headers produces an error page, and a later one aborts the response.
+ *
+ * <p>All methods run on the client's event loop. Callbacks can arrive after the request has finished, so they check
+ * that it is still current. Every outcome passes through {@link #finish}, which logs the request and releases its
+ * resources.
  */
 final class Exchange {
     private static final int NOT_STUCK = -1;
     private static final int CONTINUE_STATUS = 100;
-    /** Servers that know {@code Expect} answer it at once. */
+    /** Servers that support {@code Expect} respond to it immediately. */
     private static final int CONTINUE_SECONDS = 2;
 
     private final RouterLoop loop;
     private final Front ownFront;
     private final ClientConnection peer;
-    private final Tries tries;
+    private final ReplicaAttempts tries;
     private final ArrayDeque<ByteBuf> waitingBody = new ArrayDeque<>(0);
     private final RequestRecord record = new RequestRecord();
 
-    /** The client's, or what stands before it for the rules of this request. */
+    /** The client's front, wrapped in a {@link RuledResponse} if the route has rules. */
     private Front front;
 
     private @Nullable PathRoute route;
@@ -48,51 +57,50 @@ final class Exchange {
     private @Nullable Future<?> deadline;
     private boolean active;
     private boolean admitted;
-    private int number;
+    private int requestNumber;
     private boolean idempotent;
     private boolean awaitsContinue;
-    private boolean saidContinue;
+    private boolean sentContinue;
     private boolean requestComplete;
     private boolean bodySent;
-    private boolean answered;
+    private boolean responseStarted;
     private boolean resent;
     private int unconnectedSinceTick;
     private int waitingSinceTick;
     private int stuckSinceTick = NOT_STUCK;
 
-    /** @param protocol for the access log */
     Exchange(RouterLoop loop, Front front, ClientConnection client, String protocol) {
         this.loop = loop;
         this.ownFront = front;
         this.front = front;
         this.peer = client;
-        this.tries = new Tries(loop);
+        this.tries = new ReplicaAttempts(loop);
         record.client(client.address(), protocol);
     }
 
-    /** Starts with a request; its head is not needed afterwards. */
+    /** Starts a request. The caller may reuse {@code request} afterwards. */
     void begin(PathRoute path, RequestHead request, boolean hasBody) {
         ClientConnection client = peer.clientOf(request, loop.trustedProxies());
         record.client(client.address());
         Rules rules = path.rules();
         RuledRequest ruled = rules == null ? null : new RuledRequest(loop, path, rules, request, client);
-        front = rules == null ? ownFront : new RuledAnswer(loop, ownFront, this, path, rules, request, client.ip());
+        front = rules == null ? ownFront : new RuledResponse(loop, ownFront, this, path, rules, request, client.ip());
         record.request(ForwardedHead.requestIdLength(request), request.isUpgrade());
         record.begin(path);
         route = path;
         head = ForwardedHead.request(request, client, loop.requestIds(), ruled);
         idempotent = request.isIdempotent();
         awaitsContinue = request.expectsContinue();
-        saidContinue = false;
+        sentContinue = false;
         requestComplete = !hasBody;
         unconnectedSinceTick = loop.tick();
         active = true;
         bodySent = false;
-        answered = false;
+        responseStarted = false;
         resent = false;
         stuckSinceTick = NOT_STUCK;
         admitted = false;
-        int own = ++number;
+        int own = ++requestNumber;
         if (ruled == null && loop.shares().mayBegin(path.owner(), loop.tick())) {
             enter(path);
         } else {
@@ -101,11 +109,11 @@ final class Exchange {
         }
     }
 
-    /** Perhaps later: the client may be gone, or at its next request. */
-    private void decided(int request, RouteTable before, PathRoute path, @Nullable OwnAnswer refusal) {
-        if (active && request == number && refusal != null) {
+    /** Continues after admission, by which time the client may have disconnected or sent its next request. */
+    private void decided(int request, RouteTable before, PathRoute path, @Nullable LocalResponse refusal) {
+        if (active && request == requestNumber && refusal != null) {
             answer(refusal);
-        } else if (active && request == number) {
+        } else if (active && request == requestNumber) {
             unconnectedSinceTick = loop.tick();
             RouteTable now = loop.routes().table();
             enter(now.equals(before) ? path : Objects.requireNonNullElse(now.current(path), path));
@@ -119,7 +127,7 @@ final class Exchange {
         next(path);
     }
 
-    /** Once more, by the routes of this moment: replicas may have come and gone since the request began. */
+    /** Selects a replica again from the current routes. */
     private void retry() {
         PathRoute before = Objects.requireNonNull(route, "begin comes first");
         PathRoute current = loop.routes().table().current(before);
@@ -132,7 +140,7 @@ final class Exchange {
     }
 
     private void next(PathRoute target) {
-        BackPool chosen = tries.next(target, front instanceof RuledAnswer ruled ? ruled.accustomed(target) : null);
+        BackPool chosen = tries.next(target, front instanceof RuledResponse ruled ? ruled.stickyReplica(target) : null);
         if (chosen == null) {
             Failure failure = hold == null ? tries.lastFailure(target) : hold.park(target, tries);
             unconnectedSinceTick = loop.tick();
@@ -156,7 +164,7 @@ final class Exchange {
         }
     }
 
-    /** A connection that was asked for is there; the exchange may be over or elsewhere by now. */
+    /** Receives a new connection, and returns it to the pool if it is no longer needed. */
     void connected(Http1Back fresh) {
         if (waitsFor(fresh.pool())) {
             attach(fresh);
@@ -165,7 +173,6 @@ final class Exchange {
         }
     }
 
-    /** Whether this request still wants a connection of that pool. */
     boolean waitsFor(BackPool wanted) {
         return active && back == null && pool == wanted;
     }
@@ -200,16 +207,16 @@ final class Exchange {
         }
     }
 
-    /** The route's own timeout, which may be shorter than the second between two sweeps. */
+    /** Handles the route's own timeout, which may be shorter than the sweep interval. */
     private void expire(int millis) {
-        if (!answered && back != null) {
+        if (!responseStarted && back != null) {
             giveUp(Failure.ROUTE_TIMEOUT.with(millis));
-        } else if (!answered) {
+        } else if (!responseStarted) {
             fail(Failure.ROUTE_TIMEOUT.with(millis));
         }
     }
 
-    /** Part of the request's body; takes over the buffer. */
+    /** Takes ownership of the buffer. */
     void requestBody(ByteBuf data) {
         if (back == null) {
             if (active) {
@@ -240,7 +247,6 @@ final class Exchange {
         }
     }
 
-    /** The client takes more of the answer again, or not for now. */
     void frontWritable(boolean writable) {
         if (back != null) {
             back.readResponse(writable && front.isWritable());
@@ -255,20 +261,20 @@ final class Exchange {
     void informational(ResponseHead response) {
         boolean isContinue = response.status() == CONTINUE_STATUS;
         awaitsContinue &= !isContinue;
-        // what the router has said for the replica need not be said again
-        if (!isContinue || !saidContinue) {
+        // Do not repeat a 100 Continue that the router already sent.
+        if (!isContinue || !sentContinue) {
             front.informational(response);
         }
     }
 
     void switched(ResponseHead response) {
-        answered = true;
+        responseStarted = true;
         record.status(response.status());
         front.switched(response);
     }
 
     void responseHead(ResponseHead response, boolean hasBody, int bytesAtHand) {
-        answered = true;
+        responseStarted = true;
         record.status(response.status());
         String announcement = peer.takeAnnouncement();
         front.responseHead(
@@ -294,17 +300,17 @@ final class Exchange {
         front.responseFlush();
     }
 
-    /** The answer is complete and the connection has been taken back. */
+    /** Called after the backend connection has been pooled or closed. */
     void responseEnd(@Nullable Fields trailers) {
         back = null;
         finish();
         front.responseEnd(trailers);
     }
 
-    /** The connection to the replica broke, or what came over it is no HTTP. */
+    /** Called when the backend connection breaks or the response is malformed. */
     void backFailed(Failure failure, boolean wasPooled, boolean sawBytes) {
         back = null;
-        if (answered) {
+        if (responseStarted) {
             finish();
             front.abort();
         } else if (wasPooled && !sawBytes && !resent && idempotent && !bodySent) {
@@ -319,10 +325,10 @@ final class Exchange {
     }
 
     private void fail(Failure failure) {
-        answer(OwnAnswer.of(failure));
+        answer(LocalResponse.of(failure));
     }
 
-    private void answer(OwnAnswer own) {
+    private void answer(LocalResponse own) {
         record.status(own.status());
         ByteBuf bytes = Objects.requireNonNull(head, "begin comes first");
         String requestId = record.requestId(bytes);
@@ -331,7 +337,7 @@ final class Exchange {
         own.send(front, loop, requestId, json);
     }
 
-    /** The client is gone, or will not be answered by the replica any more. */
+    /** Abandons the request without responding. */
     void cancel() {
         if (active) {
             Http1Back abandoned = back;
@@ -340,7 +346,7 @@ final class Exchange {
                 abandoned.abandon();
             }
             finish();
-            if (front instanceof RuledAnswer ruled) {
+            if (front instanceof RuledResponse ruled) {
                 ruled.release();
             }
         }
@@ -376,7 +382,6 @@ final class Exchange {
         }
     }
 
-    /** Looks at the deadlines of a request that waits for its replica. */
     void sweep(int tick) {
         if (active && pool != null && loop.isLost(pool.endpoint())) {
             replicaLost(pool);
@@ -392,9 +397,9 @@ final class Exchange {
         if (!active || back == null) {
             return;
         }
-        if (awaitsContinue && !answered && !bodySent && quietSeconds >= CONTINUE_SECONDS) {
+        if (awaitsContinue && !responseStarted && !bodySent && quietSeconds >= CONTINUE_SECONDS) {
             awaitsContinue = false;
-            saidContinue = true;
+            sentContinue = true;
             front.sayContinue();
         }
         if (back.pool().isDrainOver(tick)) {
@@ -403,12 +408,12 @@ final class Exchange {
             if (quietSeconds >= timeoutSeconds(loop.limits().tunnelIdleSeconds())) {
                 giveUp(Failure.CLOSED_WITHOUT_ANSWER);
             }
-        } else if (answered) {
+        } else if (responseStarted) {
             if (quietSeconds >= timeoutSeconds(loop.limits().responseIdleSeconds())) {
                 giveUp(Failure.CLOSED_WITHOUT_ANSWER);
             }
         } else if (isUnanswered(tick, quietSeconds)) {
-            // the next requests go elsewhere first
+            // Make later requests prefer other replicas.
             back.pool().unresponsive();
             giveUp(Failure.NO_ANSWER_IN_TIME.with(timeoutSeconds(loop.limits().responseSeconds())));
         }
@@ -418,7 +423,7 @@ final class Exchange {
         return route == null ? otherwise : route.timeoutSeconds(otherwise);
     }
 
-    /** The replica has all of the request and says nothing, or takes no more of it. */
+    /** Whether the replica has timed out, either in reading the request or in responding. */
     private boolean isUnanswered(int tick, int quietSeconds) {
         int limitSeconds = timeoutSeconds(loop.limits().responseSeconds());
         boolean stuck = stuckSinceTick != NOT_STUCK && tick - stuckSinceTick >= limitSeconds;
@@ -427,7 +432,7 @@ final class Exchange {
 
     private void replicaLost(BackPool lost) {
         Http1Back abandoned = back;
-        if (abandoned != null && (answered || !idempotent || bodySent)) {
+        if (abandoned != null && (responseStarted || !idempotent || bodySent)) {
             giveUp(Failure.CLOSED_WITHOUT_ANSWER);
             return;
         }
@@ -446,7 +451,7 @@ final class Exchange {
         Http1Back abandoned = Objects.requireNonNull(back, "waits for a replica");
         back = null;
         abandoned.abandon();
-        if (answered) {
+        if (responseStarted) {
             finish();
             front.abort();
         } else {
@@ -462,7 +467,7 @@ final class Exchange {
         return requestComplete;
     }
 
-    /** Whether anything of the request's body went to the replica. */
+    /** Whether any part of the request body was sent. */
     boolean isBodySent() {
         return bodySent;
     }

@@ -6,7 +6,7 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.ingress.http1.Refusal;
 
 /**
- * Why the router itself answered instead of a replica; the text of its page.
+ * An error that the router returns instead of a replica's response, with the text of its page.
  *
  * @param sentence what happened, without request-specific values
  * @param next what the reader can do
@@ -48,7 +48,7 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
             "Too many requests waiting",
             "This application is starting, and too many requests are already waiting for it.",
             "Try again in a moment. The owner can keep a replica running with: statemesh apps scale --min 1");
-    static final Failure NOBODY_LISTENS = platform(
+    static final Failure CONNECTION_REFUSED = platform(
             "104",
             502,
             "Connection refused",
@@ -179,7 +179,6 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
                 next);
     }
 
-    /** A request that is not accepted for its form. */
     static Failure of(Refusal refusal) {
         return new Failure(
                 new ErrorCode("SM-INGRESS-201", ErrorKind.USER),
@@ -189,7 +188,6 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
                 "Use a client that conforms to HTTP/1.1 (RFC 9112).");
     }
 
-    /** An answer that a replica gave and that is not passed on for its form. */
     static Failure malformedAnswer(Refusal refusal) {
         if (refusal == Refusal.BAD_START_LINE) {
             return MALFORMED_ANSWER;
@@ -202,12 +200,12 @@ public record Failure(ErrorCode code, int status, String title, String sentence,
                 "The owner of the application should correct its responses.");
     }
 
-    /** Whether the same request may be answered in a moment. */
-    boolean isPassing() {
+    /** Whether an immediate retry may succeed. */
+    boolean isTransient() {
         return equals(NO_READY_REPLICA) || equals(TOO_BUSY) || equals(TOO_MANY_HELD) || code.equals(NOT_WOKEN.code);
     }
 
-    /** The same failure with the number its sentence speaks of. */
+    /** Returns a copy with the number formatted into its sentence. */
     Failure with(long number) {
         return new Failure(code, status, title, sentence.formatted(number), next);
     }

@@ -10,14 +10,15 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Keeps the turns of an event loop short while it serves several applications: each begins so many requests in a turn, and the rest wait for
- * the next. Nothing is refused, and no time is left unused; an application that is flooded waits for itself, and its neighbours do not.
+ * Shares an event loop fairly between applications. While several are active, each may start a fixed number of requests
+ * per loop iteration (a turn), and the rest wait for the next. Nothing is rejected and the loop never idles, so a
+ * flooded application delays only itself.
  */
 final class FairShares {
     static final int REQUESTS_PER_TURN = 8;
 
-    /** So long after another one's request, an application is not alone. */
-    private static final int COMPANY_SECONDS = 2;
+    /** How long the limit applies after a request for a different application. */
+    private static final int CONTENTION_SECONDS = 2;
 
     private static final class Share {
         private final Deque<Runnable> waiting = new ArrayDeque<>(0);
@@ -27,27 +28,30 @@ final class FairShares {
     private final Map<String, Share> shares = new HashMap<>();
     private final Consumer<Runnable> inNextTurn;
     private String lastOwner = "";
-    private int companyUntilTick = -1;
+    private int contendedUntilTick = -1;
     private boolean isTurnOpen;
 
     FairShares(Consumer<Runnable> inNextTurn) {
         this.inNextTurn = inNextTurn;
     }
 
-    /** Whether the application may begin a request now; else {@link #await} follows. */
+    /** If this returns false, the caller must call {@link #await}. */
     boolean mayBegin(String owner, int tick) {
         if (!owner.equals(lastOwner)) {
-            companyUntilTick = lastOwner.isEmpty() ? -1 : tick + COMPANY_SECONDS;
+            contendedUntilTick = lastOwner.isEmpty() ? -1 : tick + CONTENTION_SECONDS;
             lastOwner = owner;
         }
-        if (tick > companyUntilTick) {
+        if (tick > contendedUntilTick) {
             return true;
         }
         Share share = shares.computeIfAbsent(owner, _ -> new Share());
         return share.waiting.isEmpty() && share.begun++ < REQUESTS_PER_TURN;
     }
 
-    /** Only now is the end of the turn asked for, which costs a system call: a count may be of several turns. */
+    /**
+     * Queues a request. Only this schedules the next turn, which costs a system call, so a count may span several
+     * turns.
+     */
     void await(String owner, Runnable begin) {
         openTurn();
         Objects.requireNonNull(shares.get(owner), "mayBegin comes first")

@@ -13,8 +13,8 @@ import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes heads for the other side: whole runs of lines are copied, hop-by-hop and forged headers are left out, ours are added. No
- * {@code Via}: gateways rarely send it, and some servers stop compressing when they see it.
+ * Writes request and response heads for forwarding. It drops hop-by-hop and spoofable headers and adds the router's
+ * own. It adds no {@code Via}, which gateways rarely send and which makes some servers stop compressing.
  */
 final class ForwardedHead {
     private static final byte[] HTTP_1_1 = Ascii.bytes(" HTTP/1.1\r\n");
@@ -29,26 +29,28 @@ final class ForwardedHead {
     private static final byte[] CHUNKED = Ascii.bytes("Transfer-Encoding: chunked\r\n");
     private static final byte[] CLOSE = Ascii.bytes("Connection: close\r\n");
     private static final byte[] KEEP_ALIVE = Ascii.bytes("Connection: keep-alive\r\n");
-    private static final int ROOM_FOR_OURS = 192;
+    private static final int ADDED_HEADER_BYTES = 192;
 
-    /** Length of a generated request id. */
     private static final int REQUEST_ID_CHARS = 32;
 
     private ForwardedHead() {}
 
-    /** The request as the replica gets it; the id stands in its last {@link #requestIdLength} bytes before the end. */
+    /**
+     * Builds the head for the replica. The request ID is always the last header value, which {@link RequestRecord}
+     * relies on.
+     */
     static ByteBuf request(RequestHead head, ClientConnection client, RequestIds ids, @Nullable RuledRequest ruled) {
         byte[] bytes = head.bytes();
         int length = head.lineStart(head.count()) - head.start();
         byte[] clientHeaders = client.headers();
         ByteBuf out = PooledByteBufAllocator.DEFAULT.directBuffer(
-                length + clientHeaders.length + ROOM_FOR_OURS + head.authorityEnd() - head.hostStart());
+                length + clientHeaders.length + ADDED_HEADER_BYTES + head.authorityEnd() - head.hostStart());
         String target = ruled == null ? null : ruled.target(head);
-        boolean anew = target != null || head.isWrittenAnew();
-        if (anew) {
+        boolean rewritten = target != null || head.isWrittenAnew();
+        if (rewritten) {
             writeRequestLine(head, target, ruled == null || !ruled.setsHost(), out);
         }
-        copyFields(head, anew ? head.requestLineEnd() : head.start(), out, true, anew, ruled);
+        copyFields(head, rewritten ? head.requestLineEnd() : head.start(), out, true, rewritten, ruled);
         if (ruled != null) {
             out.writeCharSequence(ruled.lines(), StandardCharsets.ISO_8859_1);
         }
@@ -60,7 +62,7 @@ final class ForwardedHead {
         if (port < head.authorityEnd()) {
             out.writeBytes(bytes, port, head.authorityEnd() - port);
         } else {
-            out.writeBytes(client.usualPort());
+            out.writeBytes(client.defaultPort());
         }
         out.writeBytes(FORWARDED_HOST);
         out.writeBytes(bytes, head.hostStart(), head.authorityEnd() - head.hostStart());
@@ -89,7 +91,6 @@ final class ForwardedHead {
         }
     }
 
-    /** Number of characters of the request id that {@link #request} wrote. */
     static int requestIdLength(RequestHead head) {
         int id = head.requestIdField();
         return id >= 0 && RequestIds.isSane(head.bytes(), head.valueStart(id), head.valueEnd(id))
@@ -97,16 +98,16 @@ final class ForwardedHead {
                 : REQUEST_ID_CHARS;
     }
 
-    /** What becomes of the chunks in which an answer's body comes. */
+    /** How a response's chunked framing is handled. */
     enum Chunks {
-        /** They are taken off, or there are none. */
+        /** The framing is removed or absent. */
         NONE,
         KEPT,
-        /** The router makes them. */
+        /** The router adds the framing. */
         MADE
     }
 
-    /** What the client is told about its connection. */
+    /** The {@code Connection} header for the client. */
     enum Connection {
         UNSAID,
         CLOSE,
@@ -114,15 +115,11 @@ final class ForwardedHead {
         UPGRADE
     }
 
-    /**
-     * The answer as the client gets it.
-     *
-     * @param roomBytes for the start of the body
-     */
+    /** Builds the head for the client, with {@code spareBytes} of spare capacity for the body. */
     static ByteBuf response(
-            ResponseHead head, Chunks chunks, Connection connection, int roomBytes, ByteBufAllocator allocator) {
+            ResponseHead head, Chunks chunks, Connection connection, int spareBytes, ByteBufAllocator allocator) {
         int length = head.lineStart(head.count()) - head.start();
-        ByteBuf out = allocator.directBuffer(length + ROOM_FOR_OURS + roomBytes);
+        ByteBuf out = allocator.directBuffer(length + ADDED_HEADER_BYTES + spareBytes);
         int from = head.start();
         if (head.isHttp10()) {
             out.writeBytes(STATUS_LINE);
@@ -141,7 +138,7 @@ final class ForwardedHead {
         return out.writeBytes(CRLF);
     }
 
-    /** Copies from {@code from} to the last header line, in runs between lines that are left out. */
+    /** Copies from {@code from} to the last header line, in bulk between dropped lines. */
     private static void copyFields(
             MessageHead head,
             int from,
@@ -168,7 +165,7 @@ final class ForwardedHead {
         out.writeBytes(bytes, run, head.lineStart(head.count()) - run);
     }
 
-    /** What only the edge may say about a client. */
+    /** Whether only the router may set this header. */
     private static boolean isForgery(FieldName name) {
         return name == FieldName.X_FORWARDED
                 || name == FieldName.X_REQUEST_ID

@@ -6,46 +6,44 @@ import net.statemesh.ingress.http1.Fields;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** The client's side of one {@link Exchange}: a connection of HTTP/1 or a stream. */
+/** The client side of an {@link Exchange}: an HTTP/1 connection, or an HTTP/2 or HTTP/3 stream. */
 interface Front {
-    /** Whether chunks are wanted with their framing; else their content only. */
+    /** Whether a chunked body is passed with its framing. */
     boolean takesChunks();
 
-    /** An answer before the answer (1xx other than 101). */
+    /** Forwards a 1xx response other than 101. */
     void informational(ResponseHead head);
 
-    /** The client waits for a word before it sends the body, and the replica gives none: the router does. */
+    /** Sends 100 Continue on behalf of a silent replica. */
     void sayContinue();
 
-    /** The replica agreed to a WebSocket: from now on bytes, both ways. */
+    /** Forwards a 101 response, after which the connection is a WebSocket tunnel. */
     void switched(ResponseHead head);
 
     /**
-     * The head of the answer.
+     * Forwards the response headers.
      *
      * @param hasBody whether {@link #responseBody} will follow
-     * @param bytesAtHand of the body that have arrived with it
+     * @param bytesAtHand how many body bytes arrived with the headers
      */
     void responseHead(ResponseHead head, boolean hasBody, int bytesAtHand);
 
-    /** Part of the body; takes over the buffer. */
+    /** Takes ownership of the buffer. */
     void responseBody(ByteBuf data);
 
-    /** The answer is complete; the front is free for the next request. */
+    /** Completes the response. The next request may start during this call. */
     void responseEnd(@Nullable Fields trailers);
 
-    /** No more for now: send what was given. */
     void responseFlush();
 
-    /** Whether the answer has no body, whatever its head says. */
     boolean isHeadRequest();
 
-    /** The answer cannot be completed and its beginning was sent: the client must notice. */
+    /** Aborts a partly sent response so that the client notices the truncation. */
     void abort();
 
-    /** Whether more of the answer may be given; else {@link Exchange#frontWritable} tells when. */
+    /** Whether the client accepts more data. Changes are reported to {@link Exchange#frontWritable}. */
     boolean isWritable();
 
-    /** Starts or stops reading the request's body. */
+    /** Resumes or pauses reading the request. */
     void readRequest(boolean wanted);
 }

@@ -18,7 +18,7 @@ import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.opening.ProxyHeader;
 import net.statemesh.ingress.tls.SniContexts;
 
-/** Prepares the connections of one listener. */
+/** Applies the connection limits and installs the protocol handler for each connection of one listener. */
 public final class FrontInitializer extends ChannelInitializer<Channel> {
     private final Map<EventLoop, RouterLoop> loops;
     private final ConnectionLimits connectionLimits;
@@ -33,7 +33,7 @@ public final class FrontInitializer extends ChannelInitializer<Channel> {
         this.protocol = protocol;
     }
 
-    /** Without a word of HTTP/3. */
+    /** Does not advertise HTTP/3. */
     public static FrontInitializer https(
             Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, SniContexts contexts, Executor handshakes) {
         return https(loops, limits, contexts, handshakes, false);
@@ -49,24 +49,23 @@ public final class FrontInitializer extends ChannelInitializer<Channel> {
         return new FrontInitializer(loops, limits, (loop, addresses) -> new TlsOpening(loop, addresses, handshakes));
     }
 
-    /** Redirects to HTTPS. */
     public static FrontInitializer redirecting(Map<EventLoop, RouterLoop> loops, ConnectionLimits limits) {
         return redirecting(loops, limits, _ -> "");
     }
 
-    /** The same; {@code thumbprints} gives what proves a host to a certificate authority, or an empty text. */
+    /** Also serves ACME challenges. {@code thumbprints} returns a host's account thumbprint, or an empty string. */
     public static FrontInitializer redirecting(
             Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, UnaryOperator<String> thumbprints) {
         return new FrontInitializer(loops, limits, (loop, _) -> new RedirectFront(loop, thumbprints));
     }
 
-    /** For another protocol, within the same limits. */
+    /** Serves another protocol within the same limits. */
     public static FrontInitializer of(
             Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, Supplier<ChannelHandler> protocol) {
         return new FrontInitializer(loops, limits, (_, _) -> protocol.get());
     }
 
-    /** Answers over HTTP/1 without TLS. */
+    /** Serves HTTP/1 without TLS. */
     public static FrontInitializer plain(Map<EventLoop, RouterLoop> loops, ConnectionLimits limits) {
         return new FrontInitializer(
                 loops,

@@ -28,21 +28,22 @@ import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One gRPC call: frames pass between the client's stream and a stream to the replica, trailers and all. Calls are recognised by
- * {@code content-type: application/grpc}; gRPC has no other way than HTTP/2, so the replica is spoken to in HTTP/2 too.
+ * Relays one gRPC call frame by frame, including trailers, between the client's stream and an HTTP/2 stream to a
+ * replica. Frames are queued until that stream is open, and {@link SentFrames} keeps copies in case the replica rejects
+ * the call unread. Confined to the client's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends in channelInactive, where it is dealt with
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class GrpcRelay {
     private static final String GRPC = "application/grpc";
     private static final String UNAVAILABLE = "14";
-    /** By the status of HTTP; else {@link #UNAVAILABLE}, which clients try again. */
+    /** The gRPC status for each HTTP status. The default is {@link #UNAVAILABLE}, which clients retry. */
     private static final Map<Integer, String> CODES = Map.of(401, "16", 403, "7", 404, "12", 413, "8", 429, "8");
 
     private static final int MAX_WAITING_FRAMES = 64;
-    private static final int MAX_TIMES_TURNED_DOWN = 3;
+    private static final int MAX_UNPROCESSED_RETRIES = 3;
     private static final int OK_STATUS = 200;
     private static final int BAD_GATEWAY_STATUS = 502;
-    /** What nginx made the custom for a client that went away. */
+    /** The nginx convention for a client that disconnected. */
     private static final int CANCELLED_STATUS = 499;
 
     private final RouterLoop loop;
@@ -51,7 +52,7 @@ final class GrpcRelay {
     private final long startNanos = System.nanoTime();
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
     private final SentFrames sent = new SentFrames();
-    private final Tries tries;
+    private final ReplicaAttempts tries;
     private @Nullable Channel back;
     private @Nullable BackPool pool;
     private @Nullable PathRoute route;
@@ -62,20 +63,19 @@ final class GrpcRelay {
     private byte[] clientAddress = new byte[0];
     private long sentBytes;
     private int quietSinceTick;
-    private int timesTurnedDown;
-    private boolean answered;
+    private int unprocessedRetries;
+    private boolean responseStarted;
     private boolean over;
 
-    /** @param front the client's stream */
     GrpcRelay(RouterLoop loop, StreamFront front) {
         this.loop = loop;
         this.front = front;
-        this.tries = new Tries(loop);
+        this.tries = new ReplicaAttempts(loop);
         this.quietSinceTick = loop.tick();
         this.beganTick = quietSinceTick;
     }
 
-    /** Starts a call; its head is not needed afterwards. */
+    /** Starts a call. The caller may reuse {@code head} afterwards. */
     void begin(PathRoute path, RequestHead head, boolean endOfStream, ClientConnection peer) {
         ClientConnection client = peer.clientOf(head, loop.trustedProxies());
         route = path;
@@ -109,7 +109,6 @@ final class GrpcRelay {
         retry(before);
     }
 
-    /** A replica that does not accept the connection has not seen the call: the next one is tried, as for {@link Exchange}. */
     private void next(PathRoute path) {
         BackPool chosen = tries.next(path);
         if (chosen != null) {
@@ -147,7 +146,7 @@ final class GrpcRelay {
 
     private void failed(BackPool replica, Throwable cause) {
         if (cause instanceof ClosedChannelException) {
-            // it listens, and may be well for everything else
+            // The replica listens, and may be healthy for other protocols.
             tries.failed(replica, Failure.NO_HTTP2);
         } else {
             tries.connectFailed(replica, cause);
@@ -155,7 +154,7 @@ final class GrpcRelay {
         }
     }
 
-    /** By the routes of this moment: replicas may have come and gone since the call began. */
+    /** Selects a replica again from the current routes. */
     private void retry(PathRoute before) {
         PathRoute current = loop.routes().table().current(before);
         if (current == null) {
@@ -184,22 +183,20 @@ final class GrpcRelay {
     }
 
     /**
-     * A replica that ends a connection, or has too much to do, says which calls it has not looked at (RFC 9113, 6.8 and 8.7): these are
-     * made once more.
-     *
-     * @return whether the call goes on
+     * Retries a call that the replica rejected unread with GOAWAY or REFUSED_STREAM (RFC 9113, 6.8 and 8.7). Returns
+     * false if it cannot be retried.
      */
-    private boolean turnedDown() {
+    private boolean retryUnprocessed() {
         PathRoute before = route;
-        if (over || answered || before == null || !sent.isComplete() || timesTurnedDown == MAX_TIMES_TURNED_DOWN) {
+        if (over || responseStarted || before == null || !sent.isComplete() || unprocessedRetries == MAX_UNPROCESSED_RETRIES) {
             return false;
         }
-        timesTurnedDown++;
+        unprocessedRetries++;
         loop.metrics().retries++;
         back = null;
         sent.moveTo(waiting);
         leavePool();
-        // a connection hears of its end after its streams: until then it would be chosen again
+        // Defer the retry: the connection sees GOAWAY after its streams do, and would be chosen again until then.
         loop.eventLoop().execute(() -> {
             if (!over) {
                 retry(before);
@@ -208,7 +205,7 @@ final class GrpcRelay {
         return true;
     }
 
-    /** A frame from the client; takes it over. */
+    /** Takes ownership of a frame from the client. */
     void request(Object frame) {
         quietSinceTick = loop.tick();
         Channel stream = back;
@@ -231,14 +228,12 @@ final class GrpcRelay {
         front.readRequest(wanted);
     }
 
-    /** The client takes more of the answer, or not for now. */
     void frontWritable(boolean writable) {
         if (back != null) {
             back.config().setAutoRead(writable);
         }
     }
 
-    /** The client is gone. */
     void cancel() {
         if (!over) {
             end(CANCELLED_STATUS);
@@ -253,7 +248,6 @@ final class GrpcRelay {
         front.reset(error);
     }
 
-    /** Looks at the deadlines. */
     void sweep(int tick) {
         if (!over && pool != null && loop.isLost(pool.endpoint())) {
             replicaLost(pool);
@@ -268,7 +262,7 @@ final class GrpcRelay {
         }
     }
 
-    /** Its node is dead: nothing will come from it. A call that it may have seen is the client's to make again. */
+    /** Handles a dead node. If the replica may have seen the call, retrying is left to the client. */
     private void replicaLost(BackPool lost) {
         if (back != null) {
             back.close();
@@ -318,7 +312,7 @@ final class GrpcRelay {
         }
     }
 
-    /** Answers as gRPC wants it: the status in trailers, and nothing else. */
+    /** Sends a gRPC trailers-only error response. */
     private void refuse(Failure failure) {
         if (!over) {
             end(failure.status());
@@ -332,7 +326,7 @@ final class GrpcRelay {
     }
 
     private final class BackStream extends ChannelInboundHandlerAdapter {
-        /** Whether the call goes on over another stream. */
+        /** Whether the call is being retried on another stream. */
         private boolean left;
 
         @Override
@@ -341,7 +335,7 @@ final class GrpcRelay {
                 ReferenceCountUtil.release(frame);
                 return;
             }
-            answered = true;
+            responseStarted = true;
             sent.forget();
             quietSinceTick = loop.tick();
             if (frame instanceof Http2DataFrame data) {
@@ -379,7 +373,7 @@ final class GrpcRelay {
             boolean unseen = event instanceof Http2GoAwayFrame
                     || (event instanceof Http2ResetFrame refusal
                             && refusal.errorCode() == Http2Error.REFUSED_STREAM.code());
-            left |= !left && unseen && turnedDown();
+            left |= !left && unseen && retryUnprocessed();
             if (event instanceof Http2ResetFrame reset && !over && !left) {
                 end(BAD_GATEWAY_STATUS);
                 front.reset(
@@ -393,7 +387,7 @@ final class GrpcRelay {
             if (left) {
                 return;
             }
-            if (!over && answered) {
+            if (!over && responseStarted) {
                 end(BAD_GATEWAY_STATUS);
                 front.abort();
             } else {

@@ -11,9 +11,9 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 
-/** A connection of {@link H2cPool}: knows how many streams the replica takes over it, and whether it takes new ones at all. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is told to the promise that was handed in
-final class H2cConnection extends Swept {
+/** A connection of an {@link H2cPool}. It tracks the replica's stream limit and GOAWAY. */
+@SuppressWarnings("FutureReturnValueIgnored") // failures complete the caller's promise
+final class H2cConnection extends SweptHandler {
     private final RouterLoop loop;
     private final H2cPool pool;
     private long maxStreams = Integer.MAX_VALUE;
@@ -27,18 +27,18 @@ final class H2cConnection extends Swept {
         this.pool = pool;
     }
 
-    /** Until here connecting has its own deadline. */
+    /** Joins the sweep. Until now, the connect timeout applied. */
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         sinceTick = loop.tick();
         loop.roster().add(this);
     }
 
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return !leaving && openStreams < maxStreams && context().channel().isActive();
     }
 
-    /** Whether the replica has spoken HTTP/2 at all. */
+    /** Whether the replica has ever sent SETTINGS. */
     boolean wasReady() {
         return ready;
     }
@@ -61,7 +61,7 @@ final class H2cConnection extends Swept {
         openStreams--;
         sinceTick = loop.tick();
         if (!leaving) {
-            pool.roomMade();
+            pool.capacityFreed();
         } else if (openStreams == 0) {
             closeChannel();
         }
@@ -73,7 +73,7 @@ final class H2cConnection extends Swept {
             Long limit = settings.settings().maxConcurrentStreams();
             maxStreams = limit == null ? maxStreams : limit;
             if (ready) {
-                pool.roomMade();
+                pool.capacityFreed();
             } else {
                 ready = true;
                 pool.ready(this);
@@ -84,7 +84,7 @@ final class H2cConnection extends Swept {
         ReferenceCountUtil.release(frame);
     }
 
-    /** Streams in flight go on, and the connection ends with the last of them (RFC 9113, 6.8). */
+    /** Stops opening streams, and closes the connection after the last open one (RFC 9113, 6.8). */
     private void leave() {
         leaving = true;
         pool.left(this);
@@ -102,13 +102,13 @@ final class H2cConnection extends Swept {
         }
     }
 
-    /** Ends a connection that nobody uses, or over which nothing comes that is HTTP/2. */
+    /** Closes a connection that is idle or never sent SETTINGS. */
     @Override
     void sweep(int tick) {
         int seconds = tick - sinceTick;
-        int patienceSeconds =
+        int timeoutSeconds =
                 ready ? loop.limits().backIdleSeconds() : loop.limits().reachSeconds();
-        if (openStreams == 0 && (seconds >= patienceSeconds || loop.isStopping())) {
+        if (openStreams == 0 && (seconds >= timeoutSeconds || loop.isStopping())) {
             closeChannel();
         }
     }

@@ -20,10 +20,10 @@ import net.statemesh.ingress.tls.BackendContexts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event loop's connections of HTTP/2 without TLS (prior knowledge, RFC 9113, 3.3) to one replica, shared by all streams. A stream
- * goes over a connection that takes one more; when none does, another connection is opened, and behind the last one streams wait.
+ * One event loop's HTTP/2 connections to one replica, with prior knowledge (RFC 9113, 3.3) or over TLS. A stream uses
+ * the first connection with spare capacity. Otherwise it waits while another connection is opened, up to a limit.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is told to the promise that is handed out
+@SuppressWarnings("FutureReturnValueIgnored") // failures complete the returned promise
 final class H2cPool {
     private static final int STREAM_WINDOW_BYTES = 256 << 10;
     private static final int MAX_CONNECTIONS = 16;
@@ -44,7 +44,7 @@ final class H2cPool {
         this.address = address;
     }
 
-    /** Opens a stream as soon as a connection has room for it; null when too many wait. */
+    /** Opens a stream once a connection has capacity. Returns null if the queue is full. */
     @Nullable
     Future<Http2StreamChannel> open(ChannelHandler handler) {
         if (waiting.size() == MAX_WAITING) {
@@ -56,10 +56,9 @@ final class H2cPool {
         return opened;
     }
 
-    /** Gives out the room there is. */
     private void serve() {
         while (!waiting.isEmpty()) {
-            H2cConnection free = withRoom();
+            H2cConnection free = withCapacity();
             if (free == null) {
                 if (!connecting && connections.size() < MAX_CONNECTIONS) {
                     connect();
@@ -71,9 +70,9 @@ final class H2cPool {
         }
     }
 
-    private @Nullable H2cConnection withRoom() {
+    private @Nullable H2cConnection withCapacity() {
         for (H2cConnection connection : connections) {
-            if (connection.hasRoom()) {
+            if (connection.hasCapacity()) {
                 return connection;
             }
         }
@@ -92,19 +91,18 @@ final class H2cPool {
                 });
     }
 
-    /** The replica has said how many streams it takes: from here on it gets them. */
+    /** Adds a connection once the replica's SETTINGS have arrived. */
     void ready(H2cConnection connection) {
         connecting = false;
         connections.add(connection);
         serve();
     }
 
-    /** A connection has more room than before. */
-    void roomMade() {
+    void capacityFreed() {
         serve();
     }
 
-    /** A connection takes no new streams any more; the others go elsewhere. */
+    /** Removes a connection that accepts no new streams. */
     void left(H2cConnection connection) {
         if (connections.remove(connection)) {
             serve();
@@ -115,7 +113,7 @@ final class H2cPool {
 
     private void connectFailed(Throwable cause) {
         connecting = false;
-        // while others serve their streams, room comes with the end of these
+        // Remaining connections will free capacity as their streams finish.
         if (connections.isEmpty()) {
             refuseWaiting(cause);
         }
@@ -127,12 +125,12 @@ final class H2cPool {
         refused.forEach(each -> each.opened().setFailure(cause));
     }
 
-    /** Nothing new is sent there; streams in flight end by themselves. */
+    /** Fails the waiting streams and closes the connections gracefully. */
     void close() {
         List<H2cConnection> leaving = List.copyOf(connections);
         connections.clear();
         // the codec sends GOAWAY and waits for open streams
-        leaving.forEach(Swept::closeChannel);
+        leaving.forEach(SweptHandler::closeChannel);
         refuseWaiting(new ClosedChannelException());
     }
 
@@ -152,7 +150,7 @@ final class H2cPool {
                     .addLast(new Http2MultiplexHandler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel pushed) {
-                            // push is off: a replica that pushes all the same gets nothing
+                            // Push is disabled, so close any pushed stream.
                             pushed.unsafe().closeForcibly();
                         }
                     }))

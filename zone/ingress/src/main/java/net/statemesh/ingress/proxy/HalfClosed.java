@@ -7,8 +7,9 @@ import io.netty.channel.epoll.Native;
 import java.lang.reflect.Method;
 
 /**
- * Netty 4.2.18 takes a socket out of epoll when it waits for nothing on it, as after the other side's FIN, and cannot put it back: the first
- * write that has to wait then closes the connection. A flag that stands for no event keeps it in.
+ * Works around Netty 4.2.18, which removes a socket from epoll when it has no event flags, as after the peer's FIN, and
+ * cannot add it back. The first blocked write then closes the connection. Setting EPOLLET, which selects no event,
+ * keeps it registered.
  */
 final class HalfClosed {
     private static final Method SET_FLAG = setFlag();
@@ -22,11 +23,11 @@ final class HalfClosed {
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException e) {
-            throw new LinkageError("this Netty is another: see whether it still needs this class", e);
+            throw new LinkageError("this Netty version has no setFlag; check whether it still needs this workaround", e);
         }
     }
 
-    /** When its input has just ended. */
+    /** Call this when the channel's input shuts down. */
     static void keepWritable(Channel channel) {
         if (channel instanceof EpollSocketChannel) {
             try {

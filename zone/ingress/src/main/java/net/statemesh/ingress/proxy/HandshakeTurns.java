@@ -5,9 +5,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** Lets an event loop begin one TLS handshake in a turn. Each takes as long as ten requests, and those of open connections should not wait for a crowd of them. */
+/**
+ * Starts one TLS handshake per event loop iteration. A handshake costs as much as ten requests, so a burst would delay
+ * established connections.
+ */
 final class HandshakeTurns {
-    /** As many as there are connections, at most. */
+    /** Bounded by the number of connections. */
     private final Deque<Runnable> waiting = new ArrayDeque<>();
 
     private final Consumer<Runnable> inNextTurn;
@@ -17,7 +20,6 @@ final class HandshakeTurns {
         this.inNextTurn = inNextTurn;
     }
 
-    /** At once, where this turn has had none. */
     void begin(Runnable handshake) {
         waiting.add(handshake);
         if (!isTaken) {

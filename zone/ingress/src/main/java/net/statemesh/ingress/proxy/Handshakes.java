@@ -9,16 +9,16 @@ import java.util.concurrent.Executor;
 import net.statemesh.ingress.tls.SniContexts;
 
 /**
- * What the router ends TLS with.
+ * Creates the handlers that terminate TLS.
  *
- * @param slowWork runs handshakes where they are too slow for an event loop
+ * @param slowWork runs the JDK provider's handshakes, which are too slow for an event loop
  */
 record Handshakes(SniContexts contexts, Executor slowWork, boolean announcesHttp3) {
     SslHandler handler(SslContext context, ByteBufAllocator allocator) {
         SslHandler handler = context instanceof JdkSslContext
                 ? context.newHandler(allocator, slowWork)
                 : context.newHandler(allocator);
-        // the sweep watches the time
+        // The sweep enforces the timeout.
         handler.setHandshakeTimeoutMillis(0);
         return handler;
     }

@@ -3,14 +3,14 @@ package net.statemesh.ingress.proxy;
 
 import io.netty.buffer.ByteBuf;
 
-/** Looks for the end of a head that arrives in pieces, at the cost of the new bytes only. */
+/** Finds the end of headers that arrive in pieces, scanning only the new bytes. */
 final class HeadEnd {
     /** An empty line can begin this many bytes before the new ones. */
     private static final int OVERLAP_BYTES = 3;
 
     private HeadEnd() {}
 
-    /** Whether an empty line, in whatever form, ends behind the first {@code scanned} of {@code length} bytes. */
+    /** Whether an empty line (LF or CR LF) ends after the first {@code scanned} of {@code length} bytes. */
     static boolean isWithin(ByteBuf in, int scanned, int length) {
         int start = in.readerIndex();
         int newlineAt = -OVERLAP_BYTES;

@@ -13,8 +13,8 @@ import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request for an application that scales by its requests: it is counted, and where the application sleeps it is held until a replica takes it.
- * Requests for other applications have none.
+ * Counts one request for an application that scales by requests, and holds it while the application is asleep. Other
+ * requests have no hold.
  */
 final class Hold {
     private final RouterLoop loop;
@@ -30,19 +30,20 @@ final class Hold {
         this.retry = retry;
     }
 
-    /** @param retry looks for a replica anew, by the routes of that moment */
+    /** The {@code retry} callback selects a replica again from the current routes. */
     static Hold begin(RouterLoop loop, Demand demand, Runnable retry) {
         demand.requestBegan();
         return new Hold(loop, demand, retry);
     }
 
     /**
-     * No replica could be had. One that has just started may count as ready before it listens, so refusals are waited out while anybody is held.
+     * Parks a request that found no replica. A new replica may be ready before it listens, so refused connections are
+     * also waited out while any request is held.
      *
-     * @return what the client is told; null when the request waits
+     * @return the error for the client, or null if the request waits
      */
     @Nullable
-    Failure park(PathRoute target, Tries tries) {
+    Failure park(PathRoute target, ReplicaAttempts tries) {
         Failure failure = tries.lastFailure(target);
         boolean starts = target.endpointCount() == 0 || (demand.isWaitedFor() && !failure.equals(Failure.NO_HTTP2));
         if (!target.wakes() || !starts) {
@@ -64,7 +65,7 @@ final class Hold {
         return null;
     }
 
-    /** A replica has taken the request. */
+    /** Called when the request has reached a replica. */
     void release() {
         if (held) {
             held = false;
@@ -81,7 +82,7 @@ final class Hold {
         demand.requestEnded();
     }
 
-    /** The held requests of one event loop, by the route in which they found no replica. */
+    /** The held requests of one event loop, by route. */
     static final class Parked {
         private final Map<PathRoute, Set<Hold>> byRoute = new HashMap<>();
 
@@ -93,11 +94,11 @@ final class Hold {
             byRoute.computeIfPresent(route, (_, holds) -> holds.remove(hold) && holds.isEmpty() ? null : holds);
         }
 
-        /** Lets those of these routes try again, in the order in which they came. */
+        /** Retries the requests of the matching routes, in arrival order. */
         void resume(Predicate<PathRoute> due) {
             for (PathRoute route : byRoute.keySet().stream().filter(due).toList()) {
                 for (Hold hold : Objects.requireNonNullElse(byRoute.remove(route), Set.<Hold>of())) {
-                    // the answer to one may have ended another
+                    // Responding to one request may have cancelled another.
                     if (hold.parkedAt != null) {
                         hold.parkedAt = null;
                         hold.retry.run();

@@ -20,11 +20,14 @@ import net.statemesh.ingress.http1.Refusal;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of HTTP/1.1 to a replica: in the pool, or at work for one exchange. */
-final class Http1Back extends Swept {
-    /** A machine that acknowledges nothing for so long is gone (tcp(7), TCP_USER_TIMEOUT). */
+/**
+ * An HTTP/1.1 connection to a replica, which is either idle in its {@link BackPool} or serving one exchange. It parses
+ * the response, and returns to the pool only if both messages were complete and no extra bytes followed.
+ */
+final class Http1Back extends SweptHandler {
+    /** A peer that acknowledges nothing for this long is considered dead (tcp(7), TCP_USER_TIMEOUT). */
     private static final int UNACKNOWLEDGED_MILLIS = 10_000;
-    /** Less than any receive buffer holds, so a replica acknowledges this much without reading it. */
+    /** Smaller than any receive buffer, so a replica acknowledges this much without reading it. */
     private static final int ALWAYS_ACKNOWLEDGED_BYTES = 16 << 10;
 
     private enum State {
@@ -50,7 +53,7 @@ final class Http1Back extends Swept {
     private int idleSinceTick;
     private boolean pooled;
     private boolean sawBytes;
-    private boolean answersHead;
+    private boolean isHeadRequest;
     private boolean persistent;
     private boolean dirty;
     private boolean reset;
@@ -76,12 +79,12 @@ final class Http1Back extends Swept {
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         super.handlerAdded(added);
-        // a replica may answer and close without taking all of the request: a failed write must not cost the answer
-        // that is there already
+        // A replica may respond and close without reading the whole request. A failed write must not discard that
+        // response.
         added.channel().config().setAutoClose(false);
     }
 
-    /** A connection that broke is closed by reading: behind the last bytes that came over it. */
+    /** Leaves closing after an I/O error to the read side, so that received bytes are still delivered. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
@@ -91,12 +94,12 @@ final class Http1Back extends Swept {
         }
     }
 
-    /** Sends a request; {@link #flush} comes later. */
+    /** Writes a request's head without flushing. */
     void start(Exchange owner, ByteBuf head, boolean isHead) {
         exchange = owner;
         state = State.HEAD;
         sawBytes = false;
-        answersHead = isHead;
+        isHeadRequest = isHead;
         loop.roster().remove(this);
         if (sentBytes > ALWAYS_ACKNOWLEDGED_BYTES) {
             setUserTimeout(UNACKNOWLEDGED_MILLIS);
@@ -110,7 +113,8 @@ final class Http1Back extends Swept {
         boolean wasSmall = sentBytes <= ALWAYS_ACKNOWLEDGED_BYTES;
         sentBytes += data.readableBytes();
         if (wasSmall && sentBytes > ALWAYS_ACKNOWLEDGED_BYTES) {
-            // the kernel's timeout also runs while a busy replica keeps its window closed; the exchange has its own
+            // The kernel's timeout also runs while a busy replica's window is closed, so rely on the exchange's
+            // timeout.
             setUserTimeout(0);
         }
         writeLean(data);
@@ -147,7 +151,7 @@ final class Http1Back extends Swept {
         in.release();
     }
 
-    /** Takes from the buffer what the state wants; null when it took the buffer over. */
+    /** Consumes input for the current state. Returns null if it took ownership of the buffer. */
     private @Nullable ByteBuf step(ByteBuf in) {
         return switch (state) {
             case HEAD -> readHead(in);
@@ -158,7 +162,7 @@ final class Http1Back extends Swept {
                 yield null;
             }
             case IDLE -> {
-                // an answer to nothing: whoever gets it next would take it for his
+                // The next request would mistake these unsolicited bytes for its response.
                 in.release();
                 close();
                 yield null;
@@ -200,7 +204,7 @@ final class Http1Back extends Swept {
     }
 
     private void beginBody(ResponseHead head, int bytesAtHand) {
-        boolean hasBody = head.hasBody(answersHead);
+        boolean hasBody = head.hasBody(isHeadRequest);
         persistent = head.isPersistent();
         if (!hasBody) {
             exchange().responseHead(head, false, 0);
@@ -253,7 +257,7 @@ final class Http1Back extends Swept {
         }
         boolean hasMore = taken < in.readableBytes();
         if (whole && !hasMore) {
-            // the buffer is the front's from here on: whoever moves its indices takes the bytes away
+            // The front now owns the buffer, so its indices must not be moved.
             owner.responseBody(in);
             endOfChunks(false);
             return null;
@@ -275,12 +279,12 @@ final class Http1Back extends Swept {
     private void end(@Nullable Fields trailers, boolean hasMore) {
         Exchange owner = exchange;
         if (owner == null) {
-            // the front went away while it took the last bytes
+            // The client disconnected while the last bytes were forwarded.
             return;
         }
         exchange = null;
         state = State.IDLE;
-        // an early answer leaves the rest of the request unsent: the replica would take the next request for it
+        // After an early response, the replica would read the next request as the rest of this one.
         if (persistent && !hasMore && owner.isRequestComplete()) {
             release();
         } else {
@@ -289,7 +293,7 @@ final class Http1Back extends Swept {
         owner.responseEnd(trailers);
     }
 
-    /** Gives the connection to the pool. */
+    /** Returns the connection to the pool, or closes it. */
     void release() {
         idleSinceTick = loop.tick();
         pooled = true;
@@ -325,7 +329,7 @@ final class Http1Back extends Swept {
     public void channelInactive(ChannelHandlerContext ctx) {
         pool.forget(this);
         loop.roster().remove(this);
-        // who does not read all of a request's body resets the connection behind an answer that is whole
+        // A replica that leaves a request body unread resets the connection even after a complete response.
         boolean isEnd = state == State.UNTIL_CLOSE && (!reset || exchange().isBodySent());
         if (exchange != null && isEnd) {
             state = State.CLOSED;
@@ -349,7 +353,7 @@ final class Http1Back extends Swept {
         owner.backFailed(failure, pooled, sawBytes);
     }
 
-    /** The exchange wants nothing more: the rest of the answer is not read. */
+    /** Closes the connection without notifying the exchange. */
     void abandon() {
         exchange = null;
         close();

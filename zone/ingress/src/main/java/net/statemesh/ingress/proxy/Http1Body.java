@@ -8,7 +8,10 @@ import net.statemesh.ingress.http1.MessageHead;
 import net.statemesh.ingress.http1.RequestHead;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the end of a request's body in what arrives, and holds it to its limits. One object reads many bodies, one after another. */
+/**
+ * Finds the end of a request body and enforces its size and rate limits. One instance serves a connection's successive
+ * requests.
+ */
 final class Http1Body {
     static final int REFUSED = -1;
 
@@ -17,14 +20,13 @@ final class Http1Body {
     private final ChunkedBody chunks = new ChunkedBody();
     private boolean chunked;
     private long remainingBytes;
-    private long mostBytes;
+    private long maxBytes;
     private @Nullable Failure failure;
 
     Http1Body(Limits limits) {
         this.limits = limits;
     }
 
-    /** Starts with the body of a request; {@link #isComplete} tells at once when there is none. */
     void begin(RequestHead head, int tick) {
         pace.begin(tick);
         chunked = head.isChunked();
@@ -35,10 +37,13 @@ final class Http1Body {
     }
 
     void limitTo(long bytes) {
-        mostBytes = bytes;
+        maxBytes = bytes;
     }
 
-    /** How many of the readable bytes belong to the body, or {@link #REFUSED}; call {@link #received} with what was taken. */
+    /**
+     * Returns how many readable bytes belong to the body, or {@link #REFUSED}. The caller reports them to
+     * {@link #received}.
+     */
     int next(ByteBuf in) {
         if (!chunked) {
             return (int) Math.min(remainingBytes, in.readableBytes());
@@ -48,8 +53,8 @@ final class Http1Body {
             failure = Failure.of(chunks.refusal());
             return REFUSED;
         }
-        if (pace.bytes() + count > mostBytes) {
-            failure = Failure.BODY_TOO_LARGE.with(mostBytes);
+        if (pace.bytes() + count > maxBytes) {
+            failure = Failure.BODY_TOO_LARGE.with(maxBytes);
             return REFUSED;
         }
         return count;
@@ -70,7 +75,6 @@ final class Http1Body {
         return pace.isTooSlow(tick, reading, limits);
     }
 
-    /** Why it was refused. */
     Failure failure() {
         return java.util.Objects.requireNonNull(failure, "only after a refusal");
     }

@@ -11,16 +11,28 @@ import net.statemesh.ingress.http1.ResponseHead;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connection of HTTP/1: reads requests one after another, whatever the pieces they arrive in. */
-final class Http1Front extends Swept implements Front {
+/**
+ * The server side of one HTTP/1 connection. It serves requests strictly one at a time, through one reused
+ * {@link Exchange}.
+ *
+ * <p>Input accumulates in {@code pending}, and {@link #process} consumes it according to the state. A request moves
+ * from HEAD through BODY to ANSWER, and the end of its response returns to HEAD. A pipelined request stays unparsed,
+ * with reading paused, until then. A 101 response leads to TUNNEL. A response that starts before the request is
+ * complete, or that rejects a malformed one, is the connection's last and leads to LINGER.
+ *
+ * <p>Everything runs on the channel's event loop. Heads are parsed in the loop's shared scratch buffer, so they are
+ * valid only during {@link #begin}. A response can complete synchronously inside {@code process}, which therefore
+ * ignores reentrant calls. {@link #sweep} enforces the timeout of each state.
+ */
+final class Http1Front extends SweptHandler implements Front {
     private enum State {
-        /** Waiting for a request or in the middle of its head. */
+        /** Waiting for a request, or reading its headers. */
         HEAD,
         BODY,
-        /** The request is complete; its answer is not. */
+        /** The request is complete, and the response is not. */
         ANSWER,
         TUNNEL,
-        /** Everything was said; what still arrives is thrown away until the client closes. */
+        /** The output is shut down, and input is discarded until the client closes or times out. */
         LINGER
     }
 
@@ -30,7 +42,7 @@ final class Http1Front extends Swept implements Front {
     private final ClientConnection client;
     private final Exchange exchange;
     private final Http1Body body;
-    private final Http1Answer answer;
+    private final Http1ResponseWriter response;
 
     private @Nullable ByteBuf pending;
     private State state = State.HEAD;
@@ -46,7 +58,7 @@ final class Http1Front extends Swept implements Front {
         this.client = client;
         this.exchange = new Exchange(loop, this, client, "http/1");
         this.body = new Http1Body(loop.limits());
-        this.answer = new Http1Answer(loop, this);
+        this.response = new Http1ResponseWriter(loop, this);
     }
 
     @Override
@@ -79,7 +91,6 @@ final class Http1Front extends Swept implements Front {
         exchange.requestFlush();
     }
 
-    /** Goes on as far as the bytes at hand and the state of the exchange allow. */
     private void process() {
         if (processing) {
             return;
@@ -96,8 +107,8 @@ final class Http1Front extends Swept implements Front {
                 progress = switch (state) {
                     case HEAD -> readHead(pending);
                     case BODY -> readBody(pending);
-                    case ANSWER -> holdBack();
-                    case TUNNEL -> passOn();
+                    case ANSWER -> deferPipelined();
+                    case TUNNEL -> forwardTunnelBytes();
                     case LINGER -> drop();
                 };
             }
@@ -114,7 +125,7 @@ final class Http1Front extends Swept implements Front {
         }
         byte[] scratch = loop.scratch();
         int length = Math.min(in.readableBytes(), scratch.length);
-        // one byte at a time must not cost a parse each: first see whether an empty line came
+        // Avoid a parse per byte for slow clients: first check whether the empty line has arrived.
         if (scannedBytes > 0 && length < scratch.length && !HeadEnd.isWithin(in, scannedBytes, length)) {
             scannedBytes = length;
             return false;
@@ -141,7 +152,7 @@ final class Http1Front extends Swept implements Front {
     }
 
     private void begin(RequestHead head) {
-        answer.begin(head);
+        response.begin(head);
         body.begin(head, loop.tick());
         state = body.isComplete() ? State.ANSWER : State.BODY;
         sinceTick = loop.tick();
@@ -155,7 +166,7 @@ final class Http1Front extends Swept implements Front {
     private boolean readBody(ByteBuf in) {
         int count = body.next(in);
         if (count == Http1Body.REFUSED) {
-            cutRequest(body.failure());
+            failRequest(body.failure());
             return false;
         }
         body.received(count, loop.tick());
@@ -174,13 +185,12 @@ final class Http1Front extends Swept implements Front {
         return true;
     }
 
-    /** The next request came before this one's answer: it waits, and so does the client. */
-    private boolean holdBack() {
+    private boolean deferPipelined() {
         readRequest(false);
         return false;
     }
 
-    private boolean passOn() {
+    private boolean forwardTunnelBytes() {
         ByteBuf early = pending;
         pending = null;
         if (early != null) {
@@ -197,9 +207,12 @@ final class Http1Front extends Swept implements Front {
         return false;
     }
 
-    /** The request turned out bad in the middle of its body: the replica must not take what it has for all of it. */
-    private void cutRequest(Failure failure) {
-        boolean answered = answer.isStarted();
+    /**
+     * Fails a request in mid-body. The backend connection is closed, so that the replica cannot take the partial body
+     * as complete.
+     */
+    private void failRequest(Failure failure) {
+        boolean answered = response.isStarted();
         exchange.cancel();
         if (answered) {
             abort();
@@ -210,92 +223,93 @@ final class Http1Front extends Swept implements Front {
 
     private void refuse(Refusal why) {
         loop.metrics().requestsRefused++;
-        answer.beginUnread();
+        response.beginUnread();
         state = State.ANSWER;
         refuse(Failure.of(why));
     }
 
     private void refuse(Failure failure) {
-        OwnAnswer.of(failure).send(this, loop, loop.requestIds().next(), false);
+        LocalResponse.of(failure).send(this, loop, loop.requestIds().next(), false);
     }
 
     @Override
     public boolean isHeadRequest() {
-        return answer.isHeadRequest();
+        return response.isHeadRequest();
     }
 
     @Override
     public boolean takesChunks() {
-        return answer.takesChunks();
+        return response.takesChunks();
     }
 
     @Override
     public void informational(ResponseHead head) {
-        answer.informational(head);
+        response.informational(head);
     }
 
     @Override
     public void sayContinue() {
-        answer.sayContinue();
+        response.sayContinue();
     }
 
     @Override
     public void switched(ResponseHead head) {
-        answer.switched(head);
+        response.switched(head);
         state = State.TUNNEL;
-        readOn();
+        resumeReading();
     }
 
     @Override
     public void responseHead(ResponseHead head, boolean hasBody, int bytesAtHand) {
         if (state != State.ANSWER) {
-            answer.closeAfterwards();
+            response.closeAfterwards();
         }
-        answer.head(head, hasBody, bytesAtHand);
+        response.head(head, hasBody, bytesAtHand);
     }
 
     @Override
     public void responseBody(ByteBuf data) {
-        answer.body(data);
+        response.body(data);
     }
 
     @Override
     public void responseFlush() {
-        answer.flush();
+        response.flush();
     }
 
     @Override
     public void responseEnd(@Nullable Fields trailers) {
         if (state == State.TUNNEL) {
-            answer.closeAfterwards();
+            response.closeAfterwards();
         }
         next();
     }
 
-    /** The answer is complete: the next request, or the end of the connection. */
     private void next() {
-        if (answer.end() || loop.isStopping()) {
+        if (response.end() || loop.isStopping()) {
             linger();
             return;
         }
         state = State.HEAD;
         sinceTick = loop.tick();
-        readOn();
+        resumeReading();
     }
 
-    /** With what came early, which no end of a read will flush, and with what still comes. */
-    private void readOn() {
+    /**
+     * Resumes reading and processes buffered input. It flushes explicitly, because no channelReadComplete will follow.
+     */
+    private void resumeReading() {
         readRequest(true);
         process();
         exchange.requestFlush();
     }
 
-    /** Closes without a reset, which could take the answer out of the client's hands before it has read it. */
+    /** Half-closes first, because a TCP reset could make the client lose a response that it has not read yet. */
     private void linger() {
         state = State.LINGER;
         sinceTick = loop.tick();
         readRequest(true);
-        answer.shutdownOutput();
+        response.shutdownOutput();
         drop();
     }
 
@@ -326,7 +340,7 @@ final class Http1Front extends Swept implements Front {
     public void channelInactive(ChannelHandlerContext ctx) {
         loop.roster().remove(this);
         exchange.cancel();
-        answer.release();
+        response.release();
         state = State.LINGER;
         drop();
     }
@@ -336,17 +350,17 @@ final class Http1Front extends Swept implements Front {
         int seconds = tick - sinceTick;
         switch (state) {
             case HEAD -> {
-                if (!headStarted && seconds >= loop.patience(used)) {
+                if (!headStarted && seconds >= loop.idleTimeoutSeconds(used)) {
                     closeChannel();
                 } else if (headStarted && seconds >= loop.limits().headSeconds()) {
                     headStarted = false;
-                    answer.beginUnread();
+                    response.beginUnread();
                     refuse(Failure.TOO_SLOW);
                 }
             }
             case BODY -> {
                 if (body.isTooSlow(tick, reading)) {
-                    cutRequest(Failure.TOO_SLOW);
+                    failRequest(Failure.TOO_SLOW);
                 } else {
                     exchange.sweep(tick);
                 }

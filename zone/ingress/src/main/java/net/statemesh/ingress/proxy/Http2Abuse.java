@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
-/** Counts the frames of one client that cost the router something, and the client nothing. */
+/**
+ * Counts one connection's frames that are cheap for the client and expensive for the router. Methods return false when
+ * a limit is exceeded.
+ */
 final class Http2Abuse {
-    /** Of streams that are under way (CVE-2023-44487). */
+    /** Resets of active streams per window (CVE-2023-44487). */
     private static final int MAX_RESETS = 200;
 
     private static final int RESET_WINDOW_SECONDS = 30;
     private static final int MAX_EMPTY_FRAMES = 2;
-    private static final int MAX_UNREAD_ANSWERS = 1000;
+    private static final int MAX_UNREAD_REPLIES = 1000;
 
     private int resets;
     private int resetsSinceTick;
     private int emptyFrames;
-    private int unreadAnswers;
+    private int unreadReplies;
 
     boolean mayReset(int tick) {
         if (resets == 0 || tick - resetsSinceTick >= RESET_WINDOW_SECONDS) {
@@ -29,10 +32,10 @@ final class Http2Abuse {
     }
 
     boolean mayLeaveUnread() {
-        return ++unreadAnswers <= MAX_UNREAD_ANSWERS;
+        return ++unreadReplies <= MAX_UNREAD_REPLIES;
     }
 
     void clientReads() {
-        unreadAnswers = 0;
+        unreadReplies = 0;
     }
 }

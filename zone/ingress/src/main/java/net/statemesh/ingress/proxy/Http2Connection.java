@@ -27,12 +27,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection of HTTP/2 (RFC 9113): its streams, its windows, and bounds on what they may cost. Netty reads frames and HPACK; its
- * codec above that, with a channel for each stream, took a third of the router's time.
+ * The server side of one HTTP/2 connection (RFC 9113). Netty only decodes frames and HPACK, because its full codec,
+ * with a channel per stream, took a third of the router's time.
+ *
+ * <p>This class validates each frame against its stream's state, dispatches it to an {@link Http2Stream}, and owns the
+ * connection's flow-control windows. Streams draw on the send window through {@link #take}, which grants nothing while
+ * the socket is not writable. Blocked streams resume when a window grows or the socket drains. Request bytes return to
+ * the receive window only once forwarded or discarded, which bounds buffering. A protocol error, or a flood detected by
+ * {@link Http2Abuse}, closes the connection with GOAWAY.
+ *
+ * <p>The connection, its streams and their exchanges are confined to one event loop.
  */
-final class Http2Connection extends Swept {
+final class Http2Connection extends SweptHandler {
     private static final int WINDOW_BYTES = 2 * Http2Stream.WINDOW_BYTES;
-    /** Larger heads end the whole connection; those between this and {@code maxHeadBytes} get an answer. */
+    /** Larger headers close the connection. Smaller ones above {@code maxHeadBytes} get an error response. */
     private static final int MAX_HEADER_LIST_BYTES = 256 << 10;
 
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
@@ -54,7 +62,7 @@ final class Http2Connection extends Swept {
     private int uncreditedBytes;
     private int idleSinceTick;
     private int turn;
-    private boolean isGreeted;
+    private boolean hasPreface;
     private boolean hasBlocked;
     private boolean goingAway;
     private boolean isOver;
@@ -94,11 +102,12 @@ final class Http2Connection extends Swept {
         ByteBuf in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), pending, (ByteBuf) message);
         pending = Unpooled.EMPTY_BUFFER;
         try {
-            if (!isOver && (isGreeted || greet(in))) {
+            if (!isOver && (hasPreface || readPreface(in))) {
                 reader.readFrame(ctx, in, frames);
             }
         } catch (Http2Exception e) {
-            // also for a mistake in one stream, as RFC 9113, 5.4.1 allows: HPACK's table may be out of step
+            // Treat stream errors as connection errors too (RFC 9113, 5.4.1), because the HPACK table may be out of
+            // sync.
             fail(e.error());
         } finally {
             if (in.isReadable() && !isOver) {
@@ -109,17 +118,17 @@ final class Http2Connection extends Swept {
         }
     }
 
-    /** The preface, and the beginning of the settings behind it. */
-    private boolean greet(ByteBuf in) throws Http2Exception {
+    /** Consumes the client preface and checks that SETTINGS follows. Returns false if more bytes are needed. */
+    private boolean readPreface(ByteBuf in) throws Http2Exception {
         int length = PREFACE.readableBytes();
-        isGreeted = in.readableBytes() > length + TYPE_AT;
+        hasPreface = in.readableBytes() > length + TYPE_AT;
         require(
                 ByteBufUtil.equals(in, in.readerIndex(), PREFACE, 0, Math.min(length, in.readableBytes()))
-                        && (!isGreeted
+                        && (!hasPreface
                                 || in.skipBytes(length).getByte(in.readerIndex() + TYPE_AT)
                                         == Http2FrameTypes.SETTINGS),
                 Http2Error.PROTOCOL_ERROR);
-        return isGreeted;
+        return hasPreface;
     }
 
     private void require(boolean holds, Http2Error error) throws Http2Exception {
@@ -132,7 +141,10 @@ final class Http2Connection extends Swept {
         return output;
     }
 
-    /** How many of the bytes that a stream wants to send it may now; it is told when there is room again. */
+    /**
+     * Reserves up to {@code wantedBytes} of the send window. After a result of 0, {@link #resume} flushes the stream
+     * later.
+     */
     int take(int wantedBytes) {
         int bytes = context().channel().isWritable() ? (int) Math.max(0, Math.min(wantedBytes, sendWindow)) : 0;
         sendWindow -= bytes;
@@ -140,7 +152,7 @@ final class Http2Connection extends Swept {
         return bytes;
     }
 
-    /** Another stream goes first each time, so that one large answer does not keep the others waiting. */
+    /** Flushes the streams in rotating order, so that one large response does not starve the others. */
     private void resume() {
         if (hasBlocked && !streams.isEmpty()) {
             hasBlocked = false;
@@ -150,7 +162,7 @@ final class Http2Connection extends Swept {
         }
     }
 
-    /** So many bytes of requests are out of the way. */
+    /** Returns consumed request bytes to the receive window, batching WINDOW_UPDATE frames. */
     void credit(int bytes) {
         uncreditedBytes += bytes;
         if (uncreditedBytes >= WINDOW_BYTES / 4 && !isOver) {
@@ -166,9 +178,9 @@ final class Http2Connection extends Swept {
         }
         ids.wasReset(id);
         output.reset(id, error);
-        // a client can make the router do its resets for it (CVE-2025-8671)
-        boolean isClients = error != Http2Error.NO_ERROR && error != Http2Error.INTERNAL_ERROR;
-        if (isClients && !abuse.mayReset(loop.tick())) {
+        // Count resets that the client provokes like those it sends (CVE-2025-8671).
+        boolean causedByClient = error != Http2Error.NO_ERROR && error != Http2Error.INTERNAL_ERROR;
+        if (causedByClient && !abuse.mayReset(loop.tick())) {
             fail(Http2Error.ENHANCE_YOUR_CALM);
         }
     }
@@ -214,7 +226,7 @@ final class Http2Connection extends Swept {
 
     @Override
     void sweep(int tick) {
-        if (streams.isEmpty() && tick - idleSinceTick >= loop.patience(ids.last() > 0)) {
+        if (streams.isEmpty() && tick - idleSinceTick >= loop.idleTimeoutSeconds(ids.last() > 0)) {
             fail(Http2Error.NO_ERROR);
         } else if (loop.isStopping() && !goingAway && !streams.isEmpty()) {
             goingAway = true;
@@ -226,7 +238,7 @@ final class Http2Connection extends Swept {
         }
     }
 
-    /** What each frame means in the state of its stream (RFC 9113, 5.1). */
+    /** Handles each frame according to its stream's state (RFC 9113, 5.1). */
     private final class Frames extends Http2FrameAdapter {
         @Override
         public void onHeadersRead(
@@ -273,7 +285,9 @@ final class Http2Connection extends Swept {
             stream.begin(fields, last);
         }
 
-        /** Null for one that was, and is no more. */
+        /**
+         * Returns the stream, or null if it is closed. An ID that the client cannot have opened is a protocol error.
+         */
         private @Nullable Http2Stream begun(int id) throws Http2Exception {
             require(id % 2 == 1 && id <= ids.last(), Http2Error.PROTOCOL_ERROR);
             return streams.get(id);
@@ -316,7 +330,7 @@ final class Http2Connection extends Swept {
                 sendWindow += bytes;
                 require(sendWindow <= Integer.MAX_VALUE, Http2Error.FLOW_CONTROL_ERROR);
                 resume();
-            } else if (stream != null && stream.widen(bytes)) {
+            } else if (stream != null && stream.adjustSendWindow(bytes)) {
                 stream.responseFlush();
             } else if (stream != null) {
                 stream.reset(Http2Error.FLOW_CONTROL_ERROR);
@@ -328,7 +342,7 @@ final class Http2Connection extends Swept {
             expectReading();
             int window = Objects.requireNonNullElse(settings.initialWindowSize(), streamSendWindow);
             for (Http2Stream stream : streams.values()) {
-                require(stream.widen(window - streamSendWindow), Http2Error.FLOW_CONTROL_ERROR);
+                require(stream.adjustSendWindow(window - streamSendWindow), Http2Error.FLOW_CONTROL_ERROR);
             }
             streamSendWindow = window;
             output.frame(0, Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0);
@@ -341,7 +355,7 @@ final class Http2Connection extends Swept {
             output.frame(Long.BYTES, Http2FrameTypes.PING, Http2Flags.ACK, 0).writeLong(data);
         }
 
-        /** What is answered whatever the windows say would fill the router's memory. */
+        /** Limits replies that bypass flow control, which would fill memory if the client never reads. */
         private void expectReading() throws Http2Exception {
             require(context().channel().isWritable() || abuse.mayLeaveUnread(), Http2Error.ENHANCE_YOUR_CALM);
         }

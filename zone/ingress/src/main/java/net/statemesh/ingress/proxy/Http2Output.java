@@ -15,15 +15,16 @@ import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames for one client of HTTP/2 (RFC 9113, 6). Those of one turn of the loop leave in one piece. Fields are written as they are, without
- * HPACK's table or code: that is quicker, and tells no secret by its length (RFC 7541, 7.1).
+ * Writes the frames of one HTTP/2 connection (RFC 9113, 6), with one flush per event loop iteration. Headers use
+ * neither HPACK's dynamic table nor Huffman coding, which is faster and leaks no secrets through lengths (RFC 7541,
+ * 7.1).
  */
 final class Http2Output {
-    /** What every client takes. */
+    /** The frame size that every client must accept. */
     static final int MAX_FRAME_BYTES = 16 << 10;
 
     private static final int FIRST_BYTES = 8 << 10;
-    /** More is not copied. */
+    /** Larger payloads are not copied. */
     private static final int MAX_JOINED_BYTES = 4 << 10;
     /** Index of {@code :status} in HPACK's static table, with the value 200. */
     private static final int STATUS = 8;
@@ -32,17 +33,17 @@ final class Http2Output {
     private static final int LONG_LENGTH = 127;
     private static final int EMPTY_TABLE = 0x20;
 
-    private final Swept channel;
+    private final SweptHandler channel;
     private final Runnable flush = this::flushNow;
     private @Nullable ByteBuf out;
     private boolean isFlushDue;
     private boolean hasSentFields;
 
-    Http2Output(Swept channel) {
+    Http2Output(SweptHandler channel) {
         this.channel = channel;
     }
 
-    /** Writes the head of a frame; its payload is to follow in the buffer. */
+    /** Writes a frame header, and returns the buffer to which the caller appends the payload. */
     ByteBuf frame(int length, byte type, int flags, int stream) {
         ByteBuf to = out;
         if (to != null && to.readableBytes() > 2 * MAX_FRAME_BYTES) {
@@ -60,7 +61,7 @@ final class Http2Output {
         return to.writeInt((length << Byte.SIZE) | type).writeByte(flags).writeInt(stream);
     }
 
-    /** Takes so many bytes from the buffer. */
+    /** Consumes {@code length} bytes without taking ownership of the buffer. */
     void data(int stream, ByteBuf data, int length, boolean last) {
         ByteBuf to = frame(length, Http2FrameTypes.DATA, last ? Http2Flags.END_STREAM : 0, stream);
         if (length <= MAX_JOINED_BYTES) {
@@ -71,7 +72,7 @@ final class Http2Output {
         }
     }
 
-    /** @param block scratch space that holds any head */
+    /** The scratch array {@code block} must be large enough for any head. */
     void head(int stream, ResponseHead head, boolean last, byte[] block) {
         int at = beginBlock(block);
         if (head.status() == HttpURLConnection.HTTP_OK) {
@@ -104,13 +105,13 @@ final class Http2Output {
                 [1 + texts.stream().mapToInt(text -> text.length + Long.BYTES).sum()];
         int at = beginBlock(block);
         for (int i = 0; i < texts.size(); i++) {
-            at += i % 2 == 0 ? 1 : 0; // a zero: a field with a name of its own
+            at += i % 2 == 0 ? 1 : 0; // a zero byte starts a literal field with a new name
             at = text(block, at, texts.get(i), 0, texts.get(i).length);
         }
         block(stream, block, at, last);
     }
 
-    /** The table is given up once, which is right whatever size the client allows, now or later (RFC 7541, 4.2). */
+    /** Sets the dynamic table size to 0 in the first block, which satisfies any limit of the client (RFC 7541, 4.2). */
     private int beginBlock(byte[] block) {
         int at = hasSentFields ? 0 : 1;
         block[0] = hasSentFields ? 0 : (byte) EMPTY_TABLE;
@@ -124,7 +125,7 @@ final class Http2Output {
         return start + to - from;
     }
 
-    /** RFC 7541, 5.1, with a prefix of seven bits. */
+    /** Encodes an integer with a 7-bit prefix (RFC 7541, 5.1). */
     private static int length(byte[] block, int start, int length) {
         int at = start;
         block[at++] = (byte) Math.min(length, LONG_LENGTH);

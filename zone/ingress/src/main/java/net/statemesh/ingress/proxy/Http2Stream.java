@@ -9,7 +9,16 @@ import java.util.ArrayDeque;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** One stream of HTTP/2, with its windows both ways (RFC 9113, 5.2). */
+/**
+ * One HTTP/2 stream with its flow control (RFC 9113, 5.2), confined to the connection's event loop.
+ *
+ * <p>Response data queues in {@code unsent} and is written as the stream and connection windows allow. While either is
+ * exhausted, the stream is not writable, which pauses reading from the replica. Request data is forwarded immediately,
+ * or collects in {@code unread} while reading is paused. A paused stream sends no WINDOW_UPDATE, so it buffers at most
+ * {@link #WINDOW_BYTES}.
+ *
+ * <p>If the response completes before the request, the stream lingers and discards the upload; see {@link #finish}.
+ */
 final class Http2Stream extends StreamFront {
     static final int WINDOW_BYTES = 256 << 10;
     /** How long the rest of an upload is read and discarded after its response is complete. */
@@ -28,7 +37,7 @@ final class Http2Stream extends StreamFront {
     private boolean isLingering;
     private boolean isClosed;
 
-    /** What came while nobody took it; in one buffer, however small its frames were. */
+    /** Request data received while paused, merged into one buffer however small its frames were. */
     private @Nullable ByteBuf unread;
 
     private @Nullable String unreadEnd;
@@ -54,7 +63,7 @@ final class Http2Stream extends StreamFront {
         return clientEnded;
     }
 
-    /** Does not take over the buffer. */
+    /** Does not take ownership of the buffer. */
     void received(ByteBuf data, int paddingBytes, boolean last) {
         int bytes = data.readableBytes();
         uncreditedBytes += bytes + paddingBytes;
@@ -93,12 +102,12 @@ final class Http2Stream extends StreamFront {
         boolean resumes = wanted && !reading;
         reading = wanted || isLingering;
         if (resumes) {
-            // not inside whatever has asked for it
-            loop.eventLoop().execute(this::readOn);
+            // Defer this to avoid reentering the caller.
+            loop.eventLoop().execute(this::resumeReading);
         }
     }
 
-    private void readOn() {
+    private void resumeReading() {
         ByteBuf waiting = unread;
         if (reading && waiting != null) {
             unread = null;
@@ -143,7 +152,7 @@ final class Http2Stream extends StreamFront {
         }
     }
 
-    /** A little is held back until more is known, so that the last frame can say that it is the last. */
+    /** Holds back up to one frame until the next flush, so that the last DATA frame can carry END_STREAM. */
     @Override
     void sendData(ByteBuf data) {
         if (isClosed || !data.isReadable()) {
@@ -163,7 +172,6 @@ final class Http2Stream extends StreamFront {
         responseFlush();
     }
 
-    /** Sends what the windows allow. */
     @Override
     public void responseFlush() {
         while (!unsent.isEmpty()) {
@@ -219,13 +227,13 @@ final class Http2Stream extends StreamFront {
         return !isBlocked;
     }
 
-    /** The client takes more, or less, than before; false where that is more than a window can be. */
-    boolean widen(int bytes) {
+    /** Adjusts the send window by a possibly negative amount. Returns false on overflow. */
+    boolean adjustSendWindow(int bytes) {
         sendWindow += bytes;
         return sendWindow <= Integer.MAX_VALUE;
     }
 
-    /** An answer that is whole has no exchange any more that would give up on a client that does not take it. */
+    /** Times out lingering uploads and blocked responses whose exchange has already finished. */
     void sweepSending(int tick) {
         if (isLingering) {
             if (tick - blockedSinceTick >= LINGER_SECONDS) {

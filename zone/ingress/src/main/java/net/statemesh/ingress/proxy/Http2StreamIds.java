@@ -4,9 +4,9 @@ package net.statemesh.ingress.proxy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What is remembered of the streams of one connection that are not open (RFC 9113, 5.1). */
+/** Tracks the closed and skipped stream IDs of one connection (RFC 9113, 5.1). */
 final class Http2StreamIds {
-    /** Frames that were on their way when their stream was reset are no mistake. */
+    /** Reset streams are remembered because frames that were in flight at the reset are not errors. */
     private static final int MAX_REMEMBERED = 256;
 
     private final Deque<Integer> reset = new ArrayDeque<>(0);
@@ -14,7 +14,7 @@ final class Http2StreamIds {
     private int gapAfter;
     private int gapBefore;
 
-    /** The highest that the client has opened. */
+    /** The highest ID that the client has opened. */
     int last() {
         return last;
     }
@@ -27,7 +27,7 @@ final class Http2StreamIds {
         last = id;
     }
 
-    /** Whether the client can never open it: it is the server's, or lies in the last gap. */
+    /** Whether the client can never open this ID, because it is even or lies in the latest gap. */
     boolean wasSkipped(int id) {
         return id % 2 == 0 || (id > gapAfter && id < gapBefore);
     }

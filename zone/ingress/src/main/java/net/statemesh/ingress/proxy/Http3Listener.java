@@ -23,14 +23,16 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.tls.SniContexts;
 
-/** HTTP/3 (RFC 9114) on one UDP socket, and so on one event loop. QUIC is quiche's, through Netty. No early data: those could be replayed. */
+/**
+ * Serves HTTP/3 (RFC 9114) on one UDP socket and one event loop, using quiche through Netty. Early data is disabled
+ * because it can be replayed.
+ */
 public final class Http3Listener {
     private static final int STREAM_WINDOW_BYTES = 256 << 10;
     private static final int SOCKET_BUFFER_BYTES = 2 << 20;
 
     private Http3Listener() {}
 
-    /** For {@link Bootstrap#bind}. */
     public static Bootstrap bootstrap(
             RouterLoop loop,
             Class<? extends DatagramChannel> type,
@@ -81,8 +83,11 @@ public final class Http3Listener {
                 .addLast(connection);
     }
 
-    /** Ends a connection that asks for nothing: pings would keep it for ever, and a client has to hear that the router stops. */
-    private static final class Connection extends Swept {
+    /**
+     * Closes a connection without requests, which pings would otherwise keep alive, and notifies the client when the
+     * router stops.
+     */
+    private static final class Connection extends SweptHandler {
         private final RouterLoop loop;
         private int streams;
         private int idleSinceTick;
@@ -113,9 +118,9 @@ public final class Http3Listener {
         @Override
         void sweep(int tick) {
             QuicChannel channel = (QuicChannel) context().channel();
-            int patienceSeconds =
-                    channel.isActive() ? loop.patience(used) : loop.limits().handshakeSeconds();
-            if (streams == 0 && tick - idleSinceTick >= patienceSeconds) {
+            int timeoutSeconds =
+                    channel.isActive() ? loop.idleTimeoutSeconds(used) : loop.limits().handshakeSeconds();
+            if (streams == 0 && tick - idleSinceTick >= timeoutSeconds) {
                 var _ = channel.close(true, Http3ErrorCode.H3_NO_ERROR.code(), Unpooled.EMPTY_BUFFER);
             }
         }

@@ -22,12 +22,12 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One request stream of HTTP/3. QUIC has its windows. */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends in channelInactive, where it is dealt with
+/** One HTTP/3 request stream. QUIC provides the flow control. */
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class Http3Stream extends StreamFront {
     private final QuicStreamChannel channel;
     private final int beganTick;
-    /** Of a request without a length: only the next thing that comes says whether it has a body. */
+    /** The headers of a request without a length, held until the next event shows whether it has a body. */
     private @Nullable Http3Headers undecided;
 
     private @Nullable ChannelFuture lastWrite;
@@ -72,7 +72,7 @@ final class Http3Stream extends StreamFront {
         }
     }
 
-    /** Whether the request begins only now. */
+    /** Begins the held request, and returns whether there was one. */
     private boolean decide(boolean last) {
         Http3Headers headers = undecided;
         undecided = null;
@@ -105,7 +105,7 @@ final class Http3Stream extends StreamFront {
 
     @Override
     void sendData(ByteBuf data) {
-        // Netty sends a buffer from its very beginning, whatever was read of it
+        // Slice, because Netty ignores the reader index.
         lastWrite = channel.write(new DefaultHttp3DataFrame(data.slice()));
     }
 
@@ -113,7 +113,7 @@ final class Http3Stream extends StreamFront {
     void sendEnd() {
         isDone = true;
         channel.flush();
-        // Netty would let the end overtake data that wait for the client's window
+        // Netty would let the FIN overtake data that is blocked by flow control.
         Objects.requireNonNullElse(lastWrite, channel.newSucceededFuture()).addListener(written -> {
             if (written.isSuccess()) {
                 finish();
@@ -164,7 +164,7 @@ final class Http3Stream extends StreamFront {
         return channel.config().isAutoRead();
     }
 
-    private final class Frames extends Swept {
+    private final class Frames extends SweptHandler {
         @Override
         public void handlerAdded(ChannelHandlerContext added) {
             super.handlerAdded(added);

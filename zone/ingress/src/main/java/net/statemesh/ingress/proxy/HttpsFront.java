@@ -18,8 +18,11 @@ import net.statemesh.ingress.rules.ClientAuthority;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the TLS handshake and then makes room for the protocol that was agreed on (ALPN, RFC 7301), or for a relay. */
-final class HttpsFront extends Swept {
+/**
+ * Waits for the TLS handshake, then replaces itself with the handler of the negotiated protocol (ALPN, RFC 7301) or a
+ * TCP relay.
+ */
+final class HttpsFront extends SweptHandler {
     private final RouterLoop loop;
     private final ProxyHeader addresses;
     private final String askingHost;
@@ -28,7 +31,7 @@ final class HttpsFront extends Swept {
     private int sinceTick;
     private boolean isFinished;
 
-    /** @param askingHost for which the client is asked for a certificate; empty: it is not */
+    /** {@code askingHost} is the host for which a client certificate is requested, or empty. */
     HttpsFront(
             RouterLoop loop,
             ProxyHeader addresses,
@@ -75,7 +78,7 @@ final class HttpsFront extends Swept {
         ClientConnection client = new ClientConnection(addresses.client(), true);
         ZoneSettings zone = loop.routes().zone();
         if (!askingHost.isEmpty()) {
-            client.showed(askingHost, certificates(tls));
+            client.setClientCertificates(askingHost, certificates(tls));
         } else if (announcesHttp3 && zone != null) {
             client.announceHttp3(zone.httpsPort());
         }

@@ -7,12 +7,15 @@ import io.netty.channel.socket.DatagramPacket;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 
-/** Tells a replica's node whose datagrams come from a socket of the router, so that the replica sees the client's address ({@code clients.h}). */
+/**
+ * Builds the datagram that tells a replica's node which client a router socket represents, so that the replica sees the
+ * client's address ({@code clients.h}).
+ */
 final class Introduction {
-    /** A node remembers it three times as long. */
+    /** A node remembers the mapping three times as long. */
     static final int REPEAT_SECONDS = 5;
 
-    /** Where a node that does not look for it lets it end (RFC 863). */
+    /** The discard port (RFC 863), where the datagram is harmless if the node does not intercept it. */
     private static final int DISCARD_PORT = 9;
 
     private static final int MARK = 0x534d4331;
@@ -20,7 +23,7 @@ final class Introduction {
 
     private Introduction() {}
 
-    /** Pods have no IPv6, and take nothing from a loopback address. */
+    /** Pods have no IPv6 and accept nothing from a loopback address. */
     static boolean canBeMadeOf(InetSocketAddress client) {
         return client.getAddress() instanceof Inet4Address address && !address.isLoopbackAddress();
     }
@@ -35,7 +38,7 @@ final class Introduction {
                 new InetSocketAddress(replica.getAddress(), DISCARD_PORT));
     }
 
-    /** Whether a client's datagram would pass for one, and let him choose his address. */
+    /** Whether a client's datagram would pass as an introduction and let it spoof its address. */
     static boolean isImitatedBy(ByteBuf data, InetSocketAddress replica) {
         return replica.getPort() == DISCARD_PORT
                 && data.readableBytes() >= BYTES

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.proxy;
 
-/** Counters of one event loop, written by it alone; {@link #copy} is made on the loop. */
+/** The counters of one event loop. Other threads read only a {@link #copy} made on that loop. */
 public final class LoopMetrics {
     private static final int STATUS_CLASSES = 6;
 
@@ -16,7 +16,6 @@ public final class LoopMetrics {
     long responseBytes;
     long accessLogDropped;
 
-    /** A copy that another thread may read. */
     LoopMetrics copy() {
         return new LoopMetrics().add(this);
     }
@@ -43,7 +42,7 @@ public final class LoopMetrics {
         responseBytes += bytes;
     }
 
-    /** Answers whose status begins with this digit. */
+    /** Counts the responses whose status begins with this digit. */
     public long responses(int statusClass) {
         return responses[statusClass];
     }
@@ -84,7 +83,6 @@ public final class LoopMetrics {
         return accessLogDropped;
     }
 
-    /** The sum of several copies. */
     public static LoopMetrics sum(Iterable<LoopMetrics> copies) {
         LoopMetrics sum = new LoopMetrics();
         copies.forEach(sum::add);

@@ -8,8 +8,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.ProtocolException;
 
-/** Reads what a connection begins with, and then makes room for whoever goes on with the bytes. */
-abstract class Opening extends Swept {
+/** A handler that inspects the first bytes of a connection, then removes itself and passes the unconsumed bytes on. */
+abstract class Opening extends SweptHandler {
     final RouterLoop loop;
 
     private ByteBuf pending = Unpooled.EMPTY_BUFFER;
@@ -20,7 +20,7 @@ abstract class Opening extends Swept {
         this.loop = loop;
     }
 
-    /** Looks at all that has come and was not taken; calls {@link #handOver} or {@link #refuse} when it knows enough. */
+    /** Inspects all unconsumed input, and calls {@link #handOver} or {@link #refuse} once it has enough. */
     abstract void read(ByteBuf in) throws ProtocolException;
 
     @Override
@@ -40,22 +40,21 @@ abstract class Opening extends Swept {
         }
     }
 
-    /** To the handlers that were added behind this one. */
     final void handOver() {
         ByteBuf rest = pending.retain();
         ChannelHandlerContext ctx = context();
         ctx.pipeline().remove(this);
         if (rest.isReadable()) {
-            // this may be long after the read, and TLS sends its answer when one is complete
+            // This may run long after the read, and the TLS handler flushes only on channelReadComplete.
             ctx.fireChannelRead(rest).fireChannelReadComplete();
         } else {
             rest.release();
         }
     }
 
-    final void refuse(ByteBuf lastWords) {
+    final void refuse(ByteBuf reply) {
         isOver = true;
-        context().writeAndFlush(lastWords).addListener(ChannelFutureListener.CLOSE);
+        context().writeAndFlush(reply).addListener(ChannelFutureListener.CLOSE);
     }
 
     @Override

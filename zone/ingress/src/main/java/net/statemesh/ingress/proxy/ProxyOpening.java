@@ -6,7 +6,10 @@ import java.net.ProtocolException;
 import java.util.function.Consumer;
 import net.statemesh.ingress.opening.ProxyHeader;
 
-/** A connection from a balancer that the zone trusts: its PROXY header says who the client is. One without is closed, for a guess could be forged. */
+/**
+ * Reads the PROXY header from a trusted load balancer. A connection without one is closed, because an optional header
+ * could be forged.
+ */
 final class ProxyOpening extends Opening {
     private final ProxyHeader own;
     private final Consumer<ProxyHeader> known;

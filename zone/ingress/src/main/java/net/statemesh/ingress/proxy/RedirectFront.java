@@ -16,11 +16,17 @@ import net.statemesh.ingress.http1.Refusal;
 import net.statemesh.ingress.http1.RequestHead;
 import org.jspecify.annotations.Nullable;
 
-/** Answers plain HTTP with a redirect to HTTPS that keeps method and body (308, RFC 9110, 15.4.9), and the questions of certificate authorities. */
-final class RedirectFront extends Swept {
+/**
+ * Redirects plain HTTP to HTTPS with 308, which preserves the method and body (RFC 9110, 15.4.9), and serves ACME
+ * challenges.
+ */
+final class RedirectFront extends SweptHandler {
     private static final int DEFAULT_HTTPS_PORT = 443;
 
-    /** HTTP-01 (RFC 8555, 8.3). The answer is the token and the account, so any router can give it without having heard of the order. */
+    /**
+     * HTTP-01 (RFC 8555, 8.3). The response is the token and the account thumbprint, so any router can serve it without
+     * knowing the order.
+     */
     private static final Pattern CHALLENGE = Pattern.compile("/\\.well-known/acme-challenge/([-\\w]{22,128})");
 
     private final RouterLoop loop;
@@ -52,7 +58,7 @@ final class RedirectFront extends Swept {
         pending = pending == null ? in : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), pending, in);
         byte[] scratch = loop.scratch();
         int length = Math.min(pending.readableBytes(), scratch.length);
-        // one byte at a time must not cost a parse each
+        // Avoid a parse per byte for slow clients.
         if (scannedBytes > 0 && length < scratch.length && !HeadEnd.isWithin(pending, scannedBytes, length)) {
             scannedBytes = length;
             return;
@@ -115,7 +121,7 @@ final class RedirectFront extends Swept {
 
     @Override
     void sweep(int tick) {
-        if (tick - sinceTick >= Math.min(loop.limits().headSeconds(), loop.patience(answered))) {
+        if (tick - sinceTick >= Math.min(loop.limits().headSeconds(), loop.idleTimeoutSeconds(answered))) {
             closeChannel();
         }
     }

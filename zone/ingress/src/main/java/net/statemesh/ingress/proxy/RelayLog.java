@@ -8,7 +8,7 @@ import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** The line of a TCP connection or UDP session in the access log, written when it ends. Its status is the one that a request would have got. */
+/** Logs and counts a finished TCP connection or UDP session, with the status that an HTTP request would have had. */
 final class RelayLog {
     private RelayLog() {}
 

@@ -6,21 +6,20 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.ingress.route.Endpoint;
 
-/** What the event loops of a router know together about each replica. */
+/** The per-replica state that all event loops share. */
 public final class ReplicaStates {
     private final ConcurrentMap<Endpoint, ReplicaState> states = new ConcurrentHashMap<>();
 
-    /** The state that all event loops share. */
     ReplicaState of(Endpoint endpoint) {
         return states.computeIfAbsent(endpoint, unknown -> new ReplicaState());
     }
 
-    /** The replica has ended; who holds its state goes on with it. */
+    /** Removes a terminated replica. Pools that hold its state may keep using it. */
     void forget(Endpoint endpoint, ReplicaState state) {
         states.remove(endpoint, state);
     }
 
-    /** One replica: how much it has to do, and whether it could not be reached a moment ago. Compared by identity. */
+    /** A replica's requests in flight and its backoff after failures. Compared by identity. */
     static final class ReplicaState {
         private static final int MAX_DOWN_DOUBLINGS = 3;
 
@@ -28,7 +27,6 @@ public final class ReplicaStates {
         private volatile int downUntilTick;
         private int failuresInARow;
 
-        /** Adds requests, or takes them away. */
         void addInFlight(int requests) {
             inFlight.addAndGet(requests);
         }
@@ -37,13 +35,13 @@ public final class ReplicaStates {
             return inFlight.get();
         }
 
-        /** For a second, and twice as long with each further failure, up to 8. */
+        /** Backs off for one second, doubling with each consecutive failure up to 8. */
         synchronized void markDown(int tick) {
             downUntilTick = tick + (1 << Math.min(failuresInARow, MAX_DOWN_DOUBLINGS));
             failuresInARow++;
         }
 
-        /** A request waited in vain: for the longest time at once, because each try costs a client its patience. */
+        /** Applies the maximum backoff at once, because each attempt costs a client a full timeout. */
         synchronized void markUnresponsive(int tick) {
             failuresInARow = Math.max(failuresInARow, MAX_DOWN_DOUBLINGS);
             markDown(tick);

@@ -3,7 +3,7 @@ package net.statemesh.ingress.proxy;
 
 import net.statemesh.ingress.Limits;
 
-/** Counts a request's body: how much, and whether its client keeps up a minimal pace while it is being read. */
+/** Counts the bytes of a request body and enforces a minimum upload rate. */
 final class RequestBodyPace {
     private long bytes;
     private int readingSeconds;
@@ -25,9 +25,9 @@ final class RequestBodyPace {
     }
 
     /**
-     * Whether the client is too slow; called once a second.
+     * Must be called once a second.
      *
-     * @param reading whether the router wants more; while a replica is slow the client is not to blame
+     * @param reading false while the router has paused reading, which does not count against the client
      */
     boolean isTooSlow(int tick, boolean reading, Limits limits) {
         if (!reading) {

@@ -14,9 +14,9 @@ import net.statemesh.ingress.http1.FieldName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a request of HTTP/2 or HTTP/3, as the decoder gives them; one for each event loop. They are written down as HTTP/1 and then judged
- * by the same strict parser as every other request, so that the translation cannot let anything through that HTTP/1 would not (RFC 9113, 8.2).
- * It is a class of Netty's headers only because its decoder wants one to add to.
+ * Collects the decoded headers of an HTTP/2 or HTTP/3 request; each event loop reuses one instance. They are serialized
+ * as HTTP/1 and checked by the same strict parser as other requests, so the translation admits nothing that HTTP/1
+ * would reject (RFC 9113, 8.2). It extends Netty's headers only because the decoder requires that type.
  */
 final class RequestFields extends DefaultHttp2Headers {
     static final int TOO_LARGE = -1;
@@ -36,7 +36,7 @@ final class RequestFields extends DefaultHttp2Headers {
     private static final AsciiString CHUNKED = AsciiString.of("transfer-encoding: chunked\r\n");
 
     private final @Nullable AsciiString[] pseudo = new AsciiString[PSEUDO.size()];
-    /** Name and value in turns. */
+    /** Alternating names and values. */
     private final List<AsciiString> lines = new ArrayList<>();
 
     private final List<AsciiString> cookies = new ArrayList<>();
@@ -86,10 +86,10 @@ final class RequestFields extends DefaultHttp2Headers {
             isMalformed |= host != null;
             host = value;
         } else if (name.equals(COOKIE)) {
-            // may come in pieces, which HTTP/1 does not know (RFC 9113, 8.2.3)
+            // Split cookie headers must be joined for HTTP/1 (RFC 9113, 8.2.3).
             cookies.add(value);
         } else {
-            // they would speak about a connection that is not there (RFC 9113, 8.2.2)
+            // Connection-specific headers are forbidden (RFC 9113, 8.2.2).
             isMalformed |= known == null
                     || known == FieldName.TRANSFER_ENCODING
                     || (known.isHopByHop() && !(known == FieldName.TE && value.contentEqualsIgnoreCase(TRAILERS)));
@@ -102,7 +102,6 @@ final class RequestFields extends DefaultHttp2Headers {
         }
     }
 
-    /** gRPC has no other way than HTTP/2, so its replicas are spoken to in that. */
     boolean isGrpc() {
         return isGrpc;
     }
@@ -111,7 +110,7 @@ final class RequestFields extends DefaultHttp2Headers {
         return hasLength;
     }
 
-    /** The length of the head, {@link #TOO_LARGE} or {@link #MALFORMED}. */
+    /** Writes the HTTP/1 head, and returns its length, {@link #TOO_LARGE} or {@link #MALFORMED}. */
     int writeRequest(boolean endOfStream, byte[] into) {
         AsciiString method = pseudo[METHOD];
         AsciiString path = pseudo[PATH];
@@ -122,7 +121,7 @@ final class RequestFields extends DefaultHttp2Headers {
                 || path.isEmpty()
                 || authority == null
                 || pseudo[SCHEME] == null
-                // two names for the server leave open which one counts (RFC 9113, 8.3.1)
+                // Host and :authority must agree (RFC 9113, 8.3.1).
                 || (host != null && !host.contentEqualsIgnoreCase(authority))) {
             return MALFORMED;
         }
@@ -145,7 +144,7 @@ final class RequestFields extends DefaultHttp2Headers {
         return length > out.length ? TOO_LARGE : length;
     }
 
-    /** As trailers of HTTP/1; null when they are malformed. */
+    /** Returns the fields as HTTP/1 trailers, or null if they are malformed. */
     @Nullable
     String trailerLines() {
         if (isMalformed || Stream.of(pseudo).anyMatch(Objects::nonNull)) {

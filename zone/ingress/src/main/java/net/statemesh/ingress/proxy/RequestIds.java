@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.SplittableRandom;
 import net.statemesh.ingress.http1.Ascii;
 
-/** Makes and judges request ids: 32 hex digits of our own, or what a client sent when it is harmless in a log. */
+/** Generates request IDs of 32 hex digits, and checks that a client's ID is safe to log. */
 final class RequestIds {
     private static final int MIN_CHARS = 8;
     private static final int MAX_CHARS = 64;
@@ -32,7 +32,7 @@ final class RequestIds {
         }
     }
 
-    /** 8 to 64 of letters, digits, {@code -}, {@code _} and {@code .}. */
+    /** Accepts 8 to 64 letters, digits, {@code -}, {@code _} and {@code .}. */
     static boolean isSane(byte[] bytes, int from, int to) {
         if (to - from < MIN_CHARS || to - from > MAX_CHARS) {
             return false;

@@ -8,7 +8,7 @@ import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** What the access log and the counters will say about one request. Reused for the next. */
+/** Collects one request's data for the access log and metrics. It is reused for the next request. */
 final class RequestRecord {
     private static final byte[] HEAD = Ascii.bytes("HEAD ");
     private static final int END_BYTES = 4;
@@ -24,7 +24,6 @@ final class RequestRecord {
     private int requestIdLength;
     private boolean upgrade;
 
-    /** Once per connection. */
     void client(byte[] address, String httpVersion) {
         client = address;
         protocol = httpVersion;
@@ -35,7 +34,6 @@ final class RequestRecord {
         client = address;
     }
 
-    /** Before {@link Exchange#begin}: what the head does not tell. */
     void request(int idLength, boolean isUpgrade) {
         requestIdLength = idLength;
         upgrade = isUpgrade;
@@ -59,7 +57,7 @@ final class RequestRecord {
         status = responseStatus;
     }
 
-    /** That was tried last. */
+    /** The replica that was tried last. */
     @Nullable
     Endpoint endpoint() {
         return endpoint;
@@ -86,13 +84,12 @@ final class RequestRecord {
         return true;
     }
 
-    /** The id, from the head that the replica got. */
+    /** Reads the ID from the end of the forwarded head. */
     String requestId(ByteBuf head) {
         int from = head.writerIndex() - END_BYTES - requestIdLength;
         return head.toString(from, requestIdLength, java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
-    /** Writes the line and counts. */
     void end(ByteBuf head, RouterLoop loop) {
         long micros = (System.nanoTime() - startNanos) / 1000;
         loop.metrics().response(status, micros, responseBytes);
@@ -122,7 +119,7 @@ final class RequestRecord {
         log.end();
     }
 
-    /** Writes the line of a request that no application answers for. */
+    /** Logs and counts a request that routing rejected. */
     void refusedAtOnce(RequestHead head, String requestId, Failure failure, RouterLoop loop) {
         loop.metrics().response(failure.status(), 0, 0);
         AccessLogBuffer log = loop.accessLog();

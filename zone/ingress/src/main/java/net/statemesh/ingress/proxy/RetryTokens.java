@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes every client of QUIC show that it hears at its address, before the router keeps or computes anything for it (RFC 9000, 8.1.2). */
+/**
+ * Issues and validates QUIC Retry tokens, so that a client proves its address before the router keeps any state for it
+ * (RFC 9000, 8.1.2).
+ */
 final class RetryTokens implements QuicTokenHandler {
     private static final int SEAL_BYTES = 16;
     private static final int HEAD_BYTES = Integer.BYTES + SEAL_BYTES;
@@ -50,7 +53,7 @@ final class RetryTokens implements QuicTokenHandler {
         return true;
     }
 
-    /** Where the first connection id stands in the token. */
+    /** Returns the offset of the original connection ID in the token, or -1. */
     @Override
     public int validateToken(ByteBuf token, InetSocketAddress client) {
         if (token.readableBytes() < HEAD_BYTES) {

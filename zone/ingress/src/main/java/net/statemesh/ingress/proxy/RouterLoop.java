@@ -29,11 +29,11 @@ import net.statemesh.ingress.rules.Gzip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything one event loop owns: scratch space for parsing, connections to replicas, counters, deadlines. Touched by its own thread
- * only, so nothing in it is locked.
+ * The state of one event loop: parser buffers, connection pools, counters and deadlines. Only its own thread touches
+ * the mutable state, so it needs no locks. Time is measured in ticks, one per {@link #sweep}.
  */
 public final class RouterLoop {
-    /** A client that the kernel had let in before the router closed is about to ask. */
+    /** During shutdown, a newly accepted client has this long to send its request. */
     private static final int FIRST_REQUEST_SECONDS = 2;
 
     private final EventLoop eventLoop;
@@ -44,7 +44,7 @@ public final class RouterLoop {
     private final AccessLogBuffer accessLog;
     private final RequestIds requestIds;
     private final LoopMetrics metrics = new LoopMetrics();
-    private final Swept.Roster roster = new Swept.Roster();
+    private final SweptHandler.Roster roster = new SweptHandler.Roster();
     private final Hold.Parked parked = new Hold.Parked();
     private final Map<Endpoint, BackPool> pools = new HashMap<>();
     private final byte[] scratch;
@@ -52,7 +52,7 @@ public final class RouterLoop {
     private final ResponseHead responseHead;
     private final Meter meter;
     private final Executor passwordWork;
-    private final AnswerEdits edits;
+    private final ResponseEdits edits;
     private final RequestFields requestFields = new RequestFields();
     private final Gzip.Pool compressors = new Gzip.Pool();
     private final FairShares shares = new FairShares(next -> later(0, next));
@@ -63,7 +63,7 @@ public final class RouterLoop {
     private int tick;
     private boolean stopping;
 
-    /** One that counts for itself alone. */
+    /** Creates a loop that shares no rate limits with others. */
     public RouterLoop(
             EventLoop eventLoop,
             Class<? extends Channel> channelType,
@@ -96,7 +96,7 @@ public final class RouterLoop {
             Executor passwordWork) {
         this.meter = meter;
         this.passwordWork = passwordWork;
-        this.edits = new AnswerEdits(limits);
+        this.edits = new ResponseEdits(limits);
         this.eventLoop = eventLoop;
         this.limits = limits;
         this.routes = routes;
@@ -109,7 +109,7 @@ public final class RouterLoop {
         this.responseHead = new ResponseHead(limits.maxHeaders());
     }
 
-    /** Looks at every deadline; called about once a second. */
+    /** Checks all deadlines. Called about once a second. */
     public void sweep(int newTick) {
         tick = newTick;
         parked.resume(_ -> true);
@@ -119,8 +119,8 @@ public final class RouterLoop {
     }
 
     /**
-     * The routes have changed. Takes replicas that have ended out of use; requests that wait for one whose node is dead, or for a first one, are
-     * dealt with at once.
+     * Handles a route change: drains the terminated replicas, and immediately retries or fails requests that wait for a
+     * dead node or for a changed route.
      */
     public void end(List<Endpoint> ended) {
         boolean lost = false;
@@ -137,8 +137,11 @@ public final class RouterLoop {
         parked.resume(route -> !route.equals(routes().table().current(route)));
     }
 
-    /** Tells the router's answer to a request, or null when it may begin: once its application has its turn, and its rules have decided. */
-    void admit(PathRoute path, @Nullable RuledRequest ruled, Consumer<@Nullable OwnAnswer> decided) {
+    /**
+     * Waits for the application's fair share and applies the rules. The callback receives the router's own response, or
+     * null if the request may proceed.
+     */
+    void admit(PathRoute path, @Nullable RuledRequest ruled, Consumer<@Nullable LocalResponse> decided) {
         Runnable decide = ruled == null ? () -> decided.accept(null) : () -> ruled.decide(decided);
         if (shares.mayBegin(path.owner(), tick)) {
             decide.run();
@@ -147,7 +150,7 @@ public final class RouterLoop {
         }
     }
 
-    /** After the sockets have had their turn, at the earliest. */
+    /** Schedules a task. Even with no delay, pending I/O runs first. */
     void later(long nanos, Runnable task) {
         var _ = eventLoop.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
@@ -157,7 +160,7 @@ public final class RouterLoop {
         return routes().lost().contains(endpoint);
     }
 
-    /** Lets requests in flight finish and refuses to keep anything afterwards. */
+    /** Starts shutdown: requests in flight may finish, but connections are no longer reused. */
     public void stop() {
         stopping = true;
         pools.values().forEach(BackPool::closeIdle);
@@ -165,12 +168,12 @@ public final class RouterLoop {
         accessLog.flush();
     }
 
-    /** Connections and requests under way. */
+    /** Returns the number of swept handlers, which is 0 once the loop has drained. */
     public int busy() {
         return roster.size();
     }
 
-    /** Connections to a replica that a route names. */
+    /** Returns the replica's pool, creating or reviving it. */
     BackPool pool(Endpoint endpoint) {
         BackPool pool = pools.get(endpoint);
         if (pool == null) {
@@ -202,7 +205,6 @@ public final class RouterLoop {
         return routes.get();
     }
 
-    /** The zone's setting, parsed when it changes. */
     List<AddressRange> trustedProxies() {
         ZoneSettings zone = routes().zone();
         List<String> texts = zone == null ? List.of() : zone.edge().trustedProxies();
@@ -242,7 +244,7 @@ public final class RouterLoop {
         return parked;
     }
 
-    Swept.Roster roster() {
+    SweptHandler.Roster roster() {
         return roster;
     }
 
@@ -250,7 +252,7 @@ public final class RouterLoop {
         return scratch;
     }
 
-    /** Holds any head of an answer in HPACK, which is hardly longer than its lines. */
+    /** Returns scratch space for any HPACK-encoded response head, which is barely longer than its text. */
     byte[] fieldBlock() {
         if (fieldBlock.length == 0) {
             fieldBlock = new byte[2 * edits.maxBytes()];
@@ -277,7 +279,7 @@ public final class RouterLoop {
         return passwordWork;
     }
 
-    AnswerEdits edits() {
+    ResponseEdits edits() {
         return edits;
     }
 
@@ -310,11 +312,11 @@ public final class RouterLoop {
     }
 
     /**
-     * For how many seconds a connection is kept that asks for nothing.
+     * Returns the idle timeout of a client connection in seconds.
      *
-     * @param used whether it has asked for something before
+     * @param used whether it has sent a request
      */
-    int patience(boolean used) {
+    int idleTimeoutSeconds(boolean used) {
         if (!stopping) {
             return limits.keepAliveSeconds();
         }

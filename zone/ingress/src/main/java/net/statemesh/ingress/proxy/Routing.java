@@ -6,11 +6,11 @@ import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the route of a request, whatever it has come over. */
+/** Finds the route of a request, for all HTTP versions. */
 final class Routing {
     private Routing() {}
 
-    /** Null when the request cannot go anywhere: then it has been answered. */
+    /** Returns the route, or null after sending an error response. */
     static @Nullable PathRoute routeOrRefuse(
             RouterLoop loop, Front front, RequestHead head, ClientConnection client, RequestRecord record) {
         HostRoutes host = loop.routes().table().find(head.bytes(), head.hostStart(), head.hostEnd());
@@ -26,13 +26,13 @@ final class Routing {
                 ? head.valueText(id)
                 : loop.requestIds().next();
         record.refusedAtOnce(head, requestId, failure, loop);
-        OwnAnswer.of(failure).send(front, loop, requestId, json);
+        LocalResponse.of(failure).send(front, loop, requestId, json);
         return null;
     }
 
     private static @Nullable Failure failure(
             RouterLoop loop, HostRoutes host, @Nullable PathRoute path, RequestHead head, ClientConnection client) {
-        // browsers send a name's requests over any connection whose certificate fits it
+        // Browsers reuse a connection for any host that its certificate covers.
         if (host.ofConnections() != null || (host.asksForCertificates() && client.wasNotAskedForACertificate(host))) {
             return Failure.MISDIRECTED;
         }
@@ -45,7 +45,7 @@ final class Routing {
         if (host.isAmbiguous(path, head)) {
             return Failure.AMBIGUOUS_PATH;
         }
-        // with rules, the refusal gets their headers and pages
+        // A route with rules checks this later, so that the error gets its headers and custom pages.
         return path.rules() == null && head.contentLength() > loop.limits().maxRequestBodyBytes()
                 ? Failure.BODY_TOO_LARGE.with(loop.limits().maxRequestBodyBytes())
                 : null;

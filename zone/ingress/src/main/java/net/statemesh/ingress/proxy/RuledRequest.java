@@ -22,24 +22,27 @@ import net.statemesh.ingress.rules.Passwords;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** What the rules of its route make of one request. Its head is valid only while this is made and the forwarded one is written. */
+/**
+ * Applies a route's rules to one request. It never retains the request head, which is valid only until the forwarded
+ * head is written.
+ */
 final class RuledRequest {
-    /** Who does not heed a refusal, and asks again at once, costs little. */
+    /** Delays rejections, so that a client that retries immediately costs little. */
     private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A request waits so long for {@code bytesPerSecond} to leave room for it. */
+    /** The longest that a request waits for the {@code bytesPerSecond} limit. */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int REDIRECT_STATUS = 307;
     private static final byte[] AUTHORIZATION = Ascii.bytes("authorization");
     private static final List<String> CONDITIONS = List.of("if-match", "if-none-match");
-    private static final OwnAnswer NO_PASSWORD = OwnAnswer.of(
+    private static final LocalResponse NO_PASSWORD = LocalResponse.of(
             Failure.PASSWORD_NEEDED, "WWW-Authenticate: Basic realm=\"restricted\", charset=\"UTF-8\"\r\n");
 
     private final RouterLoop loop;
     private final PathRoute route;
     private final Rules rules;
     private final ClientConnection client;
-    private final @Nullable OwnAnswer verdict;
+    private final @Nullable LocalResponse verdict;
     /** Names of the conditional headers that {@link #lines} replaces. */
     private final List<byte[]> retagged = new ArrayList<>();
 
@@ -66,7 +69,7 @@ final class RuledRequest {
         }
     }
 
-    private @Nullable OwnAnswer judge(RequestHead head) {
+    private @Nullable LocalResponse judge(RequestHead head) {
         long waitNanos = rules.gate().admit(loop.meter(), client.ip());
         if (waitNanos == 0) {
             pauseNanos = rules.gate().sent(loop.meter(), client.ip(), 0);
@@ -74,39 +77,40 @@ final class RuledRequest {
         }
         if (waitNanos > 0) {
             pauseNanos = REFUSAL_PAUSE_NANOS;
-            return waitNanos == Gate.NEVER ? OwnAnswer.of(Failure.NOT_ALLOWED) : tooMany(waitNanos);
+            return waitNanos == Gate.NEVER ? LocalResponse.of(Failure.NOT_ALLOWED) : tooMany(waitNanos);
         }
         CorsPolicy cors = rules.cors();
-        // browsers send it without credentials, and show an error's status only when it has passed
+        // Handle preflights first: browsers send them without credentials, and hide an error's status unless they
+        // succeed.
         String method = cors != null && head.is("OPTIONS") ? head.value("access-control-request-method") : "";
         if (cors != null && !method.isEmpty()) {
             String allowed = cors.preflightLines(method, head.value("access-control-request-headers"));
-            return new OwnAnswer(HttpURLConnection.HTTP_NO_CONTENT, "No Content", allowed, null);
+            return new LocalResponse(HttpURLConnection.HTTP_NO_CONTENT, "No Content", allowed, null);
         }
         if (Boolean.TRUE.equals(rules.written().maintenance())) {
-            return OwnAnswer.of(Failure.MAINTENANCE, "Retry-After: 60\r\n");
+            return LocalResponse.of(Failure.MAINTENANCE, "Retry-After: 60\r\n");
         }
         Redirect redirect = rules.written().redirect();
         if (redirect != null) {
             int status = Objects.requireNonNullElse(redirect.status(), REDIRECT_STATUS);
-            return new OwnAnswer(status, "Redirect", "Location: " + moved(head, redirect.to()) + "\r\n", null);
+            return new LocalResponse(status, "Redirect", "Location: " + moved(head, redirect.to()) + "\r\n", null);
         }
-        long mostBytes = route.maxBodyBytes(loop.limits().maxRequestBodyBytes());
-        return head.contentLength() > mostBytes ? OwnAnswer.of(Failure.BODY_TOO_LARGE.with(mostBytes)) : identify(head);
+        long maxBytes = route.maxBodyBytes(loop.limits().maxRequestBodyBytes());
+        return head.contentLength() > maxBytes ? LocalResponse.of(Failure.BODY_TOO_LARGE.with(maxBytes)) : identify(head);
     }
 
-    private static OwnAnswer tooMany(long waitNanos) {
+    private static LocalResponse tooMany(long waitNanos) {
         long seconds = Math.ceilDiv(waitNanos, TimeUnit.SECONDS.toNanos(1));
-        return OwnAnswer.of(Failure.TOO_MANY_REQUESTS, "Retry-After: " + seconds + "\r\n");
+        return LocalResponse.of(Failure.TOO_MANY_REQUESTS, "Retry-After: " + seconds + "\r\n");
     }
 
-    private @Nullable OwnAnswer identify(RequestHead head) {
+    private @Nullable LocalResponse identify(RequestHead head) {
         ClientAuthority authority = rules.authority();
         if (authority != null) {
             Optional<String> subject = client.subjectBy(authority);
             if (subject.isEmpty()) {
                 rules.gate().refused(loop.meter(), client.ip(), "no certificate of clientAuthority");
-                return OwnAnswer.of(Failure.CERTIFICATE_NEEDED);
+                return LocalResponse.of(Failure.CERTIFICATE_NEEDED);
             }
             lines += "X-Forwarded-Client-Subject: " + subject.get() + "\r\n";
         }
@@ -121,7 +125,7 @@ final class RuledRequest {
         return null;
     }
 
-    /** Path and query, with {@code beginning} in place of the route's path. */
+    /** Returns the path and query, with {@code beginning} in place of the route's path. */
     private String moved(RequestHead head, String beginning) {
         if (route.replacesWholePath()) {
             return beginning + head.query();
@@ -129,13 +133,13 @@ final class RuledRequest {
         String rest =
                 head.is("OPTIONS") && head.bytes()[head.pathStart()] == '*' ? "" : head.target(route.pathLength());
         if (!beginning.endsWith("/") && !beginning.startsWith("/") && !rest.isEmpty() && !rest.matches("[/?].*")) {
-            return beginning + "/" + rest; // or the rest would be part of the host
+            return beginning + "/" + rest; // otherwise the rest would extend the host name
         }
-        // two slashes at the beginning would name another host
+        // Two leading slashes would name another host.
         return beginning + (beginning.endsWith("/") ? rest.replaceFirst("^[/\\\\]+", "") : rest);
     }
 
-    /** What the replica is asked for; null: what the client has. */
+    /** Returns the rewritten request target, or null if it is unchanged. */
     @Nullable
     String target(RequestHead head) {
         String path = rules.written().rewritePath();
@@ -155,13 +159,13 @@ final class RuledRequest {
         return rules.request().drops(head, field) || (login != null && head.isNamed(field, AUTHORIZATION));
     }
 
-    /** For the replica, each with its end. */
+    /** Returns the header lines to add, each terminated by CR LF. */
     String lines() {
         return lines;
     }
 
-    /** Tells the router's answer, or null for a request that goes on; at once, or later on the event loop. */
-    void decide(Consumer<@Nullable OwnAnswer> decided) {
+    /** Passes the router's own response, or null to proceed, to the callback, now or later on the event loop. */
+    void decide(Consumer<@Nullable LocalResponse> decided) {
         if (pauseNanos > 0) {
             loop.later(pauseNanos, () -> checkPassword(decided));
         } else {
@@ -169,7 +173,7 @@ final class RuledRequest {
         }
     }
 
-    private void checkPassword(Consumer<@Nullable OwnAnswer> decided) {
+    private void checkPassword(Consumer<@Nullable LocalResponse> decided) {
         Passwords passwords = rules.passwords();
         if (verdict != null || passwords == null || login == null) {
             decided.accept(verdict);
@@ -178,11 +182,11 @@ final class RuledRequest {
         CompletableFuture<Passwords.Verdict> check = passwords.check(login, loop.passwordWork());
         var _ = check.exceptionally(_ -> Passwords.Verdict.WRONG)
                 .thenAcceptAsync(
-                        outcome -> decided.accept(answerTo(outcome)),
+                        outcome -> decided.accept(responseTo(outcome)),
                         check.isDone() ? Runnable::run : loop.eventLoop());
     }
 
-    private @Nullable OwnAnswer answerTo(Passwords.Verdict outcome) {
+    private @Nullable LocalResponse responseTo(Passwords.Verdict outcome) {
         if (outcome == Passwords.Verdict.RIGHT) {
             return null;
         }

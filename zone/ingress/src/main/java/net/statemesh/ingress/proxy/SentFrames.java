@@ -9,7 +9,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** What a replica has got of a call that it may still turn down unread: kept, up to a limit, to be sent once more. */
+/** Keeps copies of a gRPC call's sent frames, up to a limit, for replay if the replica rejects the call unread. */
 final class SentFrames {
     private static final int MAX_BYTES = 64 << 10;
     private static final int MAX_FRAMES = 64;
@@ -18,7 +18,7 @@ final class SentFrames {
     private int bytes;
     private boolean complete = true;
 
-    /** The same frame without the stream it came from; the content is shared and counted once for both. */
+    /** Copies a frame without its stream binding. The content is shared and not retained again. */
     static Object forOtherStream(Object frame) {
         return frame instanceof Http2DataFrame data
                 ? new DefaultHttp2DataFrame(data.content(), data.isEndStream())
@@ -26,7 +26,7 @@ final class SentFrames {
                         ((Http2HeadersFrame) frame).headers(), ((Http2HeadersFrame) frame).isEndStream());
     }
 
-    /** Before the frame is sent. */
+    /** Call this before sending the frame. */
     void keep(Object frame) {
         if (complete) {
             bytes += frame instanceof Http2DataFrame data ? data.content().readableBytes() : 0;
@@ -40,7 +40,7 @@ final class SentFrames {
         }
     }
 
-    /** Whether everything is there that was sent. */
+    /** Whether all sent frames are still available. */
     boolean isComplete() {
         return complete;
     }
@@ -51,7 +51,7 @@ final class SentFrames {
         bytes = 0;
     }
 
-    /** The replica has taken the call, or it is over. */
+    /** Releases the copies and disables replay. */
     void forget() {
         complete = false;
         while (!frames.isEmpty()) {

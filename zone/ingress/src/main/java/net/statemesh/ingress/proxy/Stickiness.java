@@ -9,7 +9,7 @@ import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** The cookie that keeps a visitor with one replica. It means the same to every router, and tells the visitor nothing. */
+/** The session affinity cookie. Its value is a hash of the replica's name, so all routers agree on it. */
 final class Stickiness {
     private final String name;
     private final String sent;
@@ -38,7 +38,7 @@ final class Stickiness {
         return null;
     }
 
-    /** Empty where the visitor has it already. */
+    /** Returns the {@code Set-Cookie} line, or an empty string if the client already has this value. */
     String lineFor(Endpoint replica) {
         String mark = mark(replica);
         return mark.equals(sent)

@@ -17,7 +17,14 @@ import net.statemesh.ingress.http1.ResponseHead;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** One request on a stream of HTTP/2 or HTTP/3, passed on as HTTP/1.1, or frame by frame when it is a gRPC call. Subclasses carry its frames. */
+/**
+ * One request on an HTTP/2 or HTTP/3 stream. Subclasses implement the framing and flow control.
+ *
+ * <p>The headers are translated to HTTP/1 and parsed by {@link RequestHead}. A gRPC call then goes to a
+ * {@link GrpcRelay}, and any other request to an {@link Exchange}, with chunked encoding if it declares no length. A
+ * body that contradicts its declared length resets the stream, so it cannot desynchronize a pooled connection. All
+ * methods run on the connection's event loop.
+ */
 abstract class StreamFront implements Front {
     final RouterLoop loop;
 
@@ -27,14 +34,13 @@ abstract class StreamFront implements Front {
 
     private @Nullable GrpcRelay relay;
     private long remainingBytes = MessageHead.NO_LENGTH;
-    private long mostBytes;
+    private long maxBodySize;
     private boolean headRequest;
     private boolean chunked;
     private boolean requestEnded;
-    private boolean answered;
+    private boolean responseStarted;
     private boolean over;
 
-    /** @param protocol for the access log */
     StreamFront(RouterLoop loop, ClientConnection client, String protocol) {
         this.loop = loop;
         this.client = client;
@@ -42,16 +48,16 @@ abstract class StreamFront implements Front {
         pace.begin(loop.tick());
     }
 
-    /** Behind the data that were sent so far; as the last thing, they end the stream. */
+    /** Sends headers, or trailers after the queued data. If {@code last} is set, they close the stream. */
     abstract void sendFields(Http2Headers fields, boolean last);
 
-    /** Takes over the buffer. */
+    /** Takes ownership of the buffer. */
     abstract void sendData(ByteBuf data);
 
-    /** Ends the stream behind what was sent. A client that still sends its request is told that it may stop (RFC 9113, 8.1). */
+    /** Closes the stream after the queued data. A client that is still uploading is asked to stop (RFC 9113, 8.1). */
     abstract void sendEnd();
 
-    /** Ends the stream at once; {@link #closed} follows. */
+    /** Aborts the stream and calls {@link #closed}. */
     abstract void reset(Http2Error error);
 
     abstract boolean isReading();
@@ -65,7 +71,6 @@ abstract class StreamFront implements Front {
         sendFields(StreamHeads.response(head), last);
     }
 
-    /** The request's head has come. */
     final void begin(RequestFields fields, boolean last) {
         requestEnded = last;
         int length = fields.writeRequest(last, loop.scratch());
@@ -80,7 +85,7 @@ abstract class StreamFront implements Front {
             loop.metrics().requestsRefused++;
             refuse(Failure.of(length < 0 ? Refusal.HEAD_TOO_LARGE : end < 0 ? head.refusal() : Refusal.BAD_FIELD_NAME));
         } else if (last && head.contentLength() > 0) {
-            // a body that is announced and never comes: the replica would take the next request for it
+            // The declared body will never arrive, and the replica would read the next request in its place.
             reset(Http2Error.PROTOCOL_ERROR);
         } else {
             route(head, fields.isGrpc());
@@ -91,27 +96,27 @@ abstract class StreamFront implements Front {
         headRequest = head.is("HEAD");
         chunked = head.isChunked();
         remainingBytes = head.contentLength();
-        mostBytes = Long.MAX_VALUE;
+        maxBodySize = Long.MAX_VALUE;
         PathRoute path = Routing.routeOrRefuse(loop, this, head, client, exchange.record());
         if (path != null && isGrpc) {
             relay = new GrpcRelay(loop, this);
             relay.begin(path, head, requestEnded, client);
         } else if (path != null) {
-            mostBytes = path.maxBodyBytes(loop.limits().maxRequestBodyBytes());
+            maxBodySize = path.maxBodyBytes(loop.limits().maxRequestBodyBytes());
             exchange.begin(path, head, !requestEnded);
         }
     }
 
-    /** Part of the request's body; takes over the buffer. */
+    /** Receives request data and takes ownership of the buffer. */
     final void data(ByteBuf data, boolean last) {
         int count = data.readableBytes();
         requestEnded = last;
         pace.received(count, loop.tick());
-        boolean lengthLies = remainingBytes != MessageHead.NO_LENGTH
+        boolean lengthMismatch = remainingBytes != MessageHead.NO_LENGTH
                 && (count > remainingBytes || (last && count != remainingBytes));
-        if (lengthLies || (!over && pace.bytes() > mostBytes)) {
+        if (lengthMismatch || (!over && pace.bytes() > maxBodySize)) {
             data.release();
-            cut(lengthLies ? null : Failure.BODY_TOO_LARGE.with(mostBytes));
+            failRequest(lengthMismatch ? null : Failure.BODY_TOO_LARGE.with(maxBodySize));
             return;
         }
         remainingBytes -= remainingBytes == MessageHead.NO_LENGTH ? 0 : count;
@@ -132,7 +137,7 @@ abstract class StreamFront implements Front {
         exchange.requestFlush();
     }
 
-    /** The end of the request, with the lines of its trailers. */
+    /** Completes the request with its trailer lines. */
     final void trailers(String lines) {
         if (relay != null || remainingBytes > 0) {
             data(Unpooled.EMPTY_BUFFER, true);
@@ -150,10 +155,13 @@ abstract class StreamFront implements Front {
         exchange.requestEnd();
     }
 
-    /** The replica must not take what it has for the whole request. */
-    private void cut(@Nullable Failure failure) {
+    /**
+     * Fails a request in mid-body, so that the replica cannot take the partial body as complete. A null failure resets
+     * the stream.
+     */
+    private void failRequest(@Nullable Failure failure) {
         exchange.cancel();
-        if (failure == null || answered) {
+        if (failure == null || responseStarted) {
             reset(failure == null ? Http2Error.PROTOCOL_ERROR : Http2Error.CANCEL);
         } else {
             refuse(failure);
@@ -161,10 +169,10 @@ abstract class StreamFront implements Front {
     }
 
     private void refuse(Failure failure) {
-        OwnAnswer.of(failure).send(this, loop, loop.requestIds().next(), false);
+        LocalResponse.of(failure).send(this, loop, loop.requestIds().next(), false);
     }
 
-    /** The stream is no more, for whatever reason. */
+    /** Cancels any remaining work when the stream closes. */
     final void closed() {
         over = true;
         exchange.cancel();
@@ -185,7 +193,7 @@ abstract class StreamFront implements Front {
         if (relay != null) {
             relay.sweep(tick);
         } else if (!requestEnded && !over && pace.isTooSlow(tick, isReading(), loop.limits())) {
-            cut(Failure.TOO_SLOW);
+            failRequest(Failure.TOO_SLOW);
         } else {
             exchange.sweep(tick);
         }
@@ -220,7 +228,7 @@ abstract class StreamFront implements Front {
 
     @Override
     public final void responseHead(ResponseHead head, boolean hasBody, int bytesAtHand) {
-        answered = true;
+        responseStarted = true;
         over |= !hasBody;
         sendHead(head, !hasBody);
     }

@@ -13,11 +13,11 @@ import net.statemesh.ingress.http1.MessageHead;
 import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
 
-/** Heads of HTTP/1 as the fields of HTTP/2 and HTTP/3 (RFC 9113, 8). */
+/** Converts HTTP/1 heads to HTTP/2 and HTTP/3 fields (RFC 9113, 8). */
 final class StreamHeads {
     private StreamHeads() {}
 
-    /** Whether a line says something about the message, and not about its connection. */
+    /** Whether a header is end-to-end and may be forwarded. */
     static boolean passes(MessageHead head, int field) {
         FieldName name = head.name(field);
         return !name.isHopByHop() && name != FieldName.TRANSFER_ENCODING && !head.isNamedByConnection(field);
@@ -31,12 +31,12 @@ final class StreamHeads {
         return fields(trailers, field -> trailers.name(field) == FieldName.OTHER);
     }
 
-    /** Of a gRPC call, from the head that a replica of HTTP/1 would get; takes over the buffer. */
+    /** Builds a gRPC call's headers from the forwarded HTTP/1 head, and releases the buffer. */
     static Http2Headers call(ByteBuf forwarded, int maxFields) {
         return request(parsed(forwarded, maxFields)).add("te", "trailers");
     }
 
-    /** Reads a head that the router wrote for a replica; takes over the buffer. */
+    /** Parses a head that the router wrote, and releases the buffer. */
     static RequestHead parsed(ByteBuf forwarded, int maxFields) {
         byte[] bytes = ByteBufUtil.getBytes(forwarded);
         forwarded.release();

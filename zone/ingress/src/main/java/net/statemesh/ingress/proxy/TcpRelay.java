@@ -26,14 +26,14 @@ import net.statemesh.ingress.route.Demand;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** One client's connection, byte for byte to a replica and back. Either side may end its half and go on listening. */
-@SuppressWarnings("FutureReturnValueIgnored") // a write that fails ends in channelInactive, where it is dealt with
-final class TcpRelay extends Swept {
+/** Relays one TCP connection between a client and a replica. Either side may half-close. */
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
+final class TcpRelay extends SweptHandler {
     private static final int OK_STATUS = 200;
 
     private final RouterLoop loop;
     private final ProxyHeader addresses;
-    private final Tries tries;
+    private final ReplicaAttempts tries;
     private final Throttle throttle;
     private final Deque<ByteBuf> early = new ArrayDeque<>(1);
     private final long startNanos = System.nanoTime();
@@ -49,13 +49,13 @@ final class TcpRelay extends Swept {
     private int status = OK_STATUS;
     private long sentBytes;
 
-    /** @param asksPostgres whether the replica is asked for TLS first, as the client has asked the router */
+    /** If {@code asksPostgres} is set, the client's PostgreSQL TLS request is first repeated to the replica. */
     TcpRelay(RouterLoop loop, PathRoute route, ProxyHeader addresses, boolean asksPostgres) {
         this.loop = loop;
         this.route = route;
         this.addresses = addresses;
         awaitsPostgres = asksPostgres;
-        tries = new Tries(loop);
+        tries = new ReplicaAttempts(loop);
         throttle = new Throttle(loop, route.rules(), addresses.client().getAddress(), this::readReplica);
     }
 
@@ -91,7 +91,7 @@ final class TcpRelay extends Swept {
         ChannelFuture connecting = loop.backBootstrap()
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                // a database that is busy may leave its window shut for long
+                // A busy database may keep its window closed for a long time.
                 .option(EpollChannelOption.TCP_USER_TIMEOUT, null)
                 .handler(new Replica())
                 .connect(chosen.address());
@@ -165,7 +165,10 @@ final class TcpRelay extends Swept {
         }
     }
 
-    /** Behind all that was written. TLS that the router ends has no halves. */
+    /**
+     * Half-closes a side after its pending writes. It closes fully if both sides are done or the router terminates its
+     * TLS.
+     */
     private void endHalf(SocketChannel side) {
         boolean isLast = (clientEnded && replicaEnded) || side.pipeline().get(SslHandler.class) != null;
         side.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
@@ -207,7 +210,7 @@ final class TcpRelay extends Swept {
         leavePool();
     }
 
-    /** A side that never reads on is not waited for without end. */
+    /** Closes a side after its pending writes, or after {@code drainSeconds} if it stops reading. */
     private void closeWhenWritten(Channel side) {
         ChannelFuture written = side.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         if (!written.isDone()) {
@@ -230,12 +233,12 @@ final class TcpRelay extends Swept {
 
     @Override
     void sweep(int tick) {
-        int patienceSeconds = back == null
+        int limitSeconds = back == null
                 ? loop.limits().reachSeconds()
                 : route.timeoutSeconds(loop.limits().tunnelIdleSeconds());
         if (pool != null && (loop.isLost(pool.endpoint()) || pool.isDrainOver(tick))) {
             fail(Failure.CLOSED_WITHOUT_ANSWER);
-        } else if (tick - quietSinceTick >= patienceSeconds) {
+        } else if (tick - quietSinceTick >= limitSeconds) {
             fail(back == null ? tries.outOfTime() : Failure.NO_ANSWER_IN_TIME);
         }
     }
@@ -246,7 +249,7 @@ final class TcpRelay extends Swept {
             ByteBuf data = (ByteBuf) message;
             quietSinceTick = loop.tick();
             if (awaitsPostgres) {
-                // more than the one byte would reach the client as if TLS had brought it (CVE-2021-23222)
+                // Extra bytes would reach the client as if TLS had protected them (CVE-2021-23222).
                 boolean agrees = data.readableBytes() == 1 && data.readByte() == Postgres.YES;
                 data.release();
                 awaitsPostgres = !agrees;

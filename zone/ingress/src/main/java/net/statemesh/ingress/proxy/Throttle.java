@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** Holds one connection's reading back for as long as its route has sent more than {@code bytesPerSecond}. */
+/** Pauses reading from a replica while the route exceeds {@code bytesPerSecond}. */
 final class Throttle {
     private final RouterLoop loop;
     private final @Nullable Rules rules;

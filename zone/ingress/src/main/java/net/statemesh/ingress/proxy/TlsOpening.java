@@ -19,14 +19,17 @@ import net.statemesh.ingress.rules.Rules;
 import net.statemesh.ingress.tls.SniContexts;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to the HTTPS port: the name in its ClientHello decides whether it is one of HTTP, or is relayed, and who ends TLS. */
+/**
+ * Reads the server name from the ClientHello on the HTTPS port, and chooses HTTP, a TCP relay with TLS termination, or
+ * passthrough.
+ */
 final class TlsOpening extends Opening {
     /** A fatal alert, unrecognized_name (RFC 6066, 3). */
     private static final byte[] UNKNOWN_NAME = {21, 3, 3, 0, 2, 2, 112};
-    /** The same, access_denied. */
+    /** A fatal alert, access_denied. */
     private static final byte[] DENIED = {21, 3, 3, 0, 2, 2, 49};
 
-    /** TLS has no Retry-After, and who is refused at once comes back at once. */
+    /** Delays rejections, because TLS has no Retry-After and clients reconnect immediately. */
     private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ProxyHeader addresses;
@@ -44,14 +47,14 @@ final class TlsOpening extends Opening {
 
     @Override
     void read(ByteBuf in) throws ProtocolException {
-        // no record of TLS begins with a zero, and every first message of PostgreSQL does
+        // PostgreSQL's first message always begins with a zero byte, and a TLS record never does.
         if (!isPostgres && in.isReadable() && in.getByte(in.readerIndex()) == 0) {
             if (in.readableBytes() >= Postgres.REQUEST_BYTES) {
                 answerPostgres(in);
             }
             return;
         }
-        // more may come while the handshake waits for its turn
+        // More bytes may arrive while the handshake is queued.
         String name = isRouted ? null : hello.read(in);
         if (name != null) {
             isRouted = true;

@@ -12,18 +12,18 @@ import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** One of the zone's UDP ports: gives each client address and port a session with one replica. */
-final class UdpPort extends Swept {
-    /** Each takes a socket. */
+/** One of the zone's UDP ports. Each client address and port gets a session with one replica. */
+final class UdpPort extends SweptHandler {
+    /** Each session uses a socket. */
     static final int MAX_SESSIONS = 4096;
 
-    /** A session that was quiet for so long gives way to a new one where there is no room; forged ones always are. */
-    private static final int GIVES_WAY_SECONDS = 5;
+    /** A full table may evict a session that has been idle this long, as spoofed ones are. */
+    private static final int EVICTABLE_SECONDS = 5;
 
     private final RouterLoop loop;
     private final int port;
     private final Bootstrap sockets;
-    /** The one that has waited longest for its client comes first. */
+    /** Ordered by the client's last datagram, oldest first. */
     private final LinkedHashMap<InetSocketAddress, UdpSession> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
     UdpPort(RouterLoop loop, int port, Bootstrap sockets) {
@@ -48,29 +48,29 @@ final class UdpPort extends Swept {
         }
     }
 
-    /** A client whose replica is gone gets another with its next datagram: it may never pause, or change its port. */
+    /** Replaces a session whose replica is gone, because the client may never pause or change its port. */
     private @Nullable UdpSession sessionFor(InetSocketAddress client) {
         PathRoute route = loop.routes().table().ofUdp(port);
         Rules rules = route == null ? null : route.rules();
-        // a forged sender with a server's port would make two servers talk without end
+        // A spoofed datagram from a server's port could make two servers reply to each other forever.
         if (route == null
                 || client.getPort() == port
                 || (rules != null && rules.gate().admit(loop.meter(), client.getAddress()) > 0)) {
             return null;
         }
         UdpSession session = sessions.get(client);
-        if (session != null && session.goesOn(route)) {
+        if (session != null && session.canContinue(route)) {
             return session;
         }
         if (session != null) {
             Objects.requireNonNull(sessions.remove(client)).close();
         }
-        BackPool replica = new Tries(loop).next(route);
+        BackPool replica = new ReplicaAttempts(loop).next(route);
         if (replica == null) {
             wake(route);
             return null;
         }
-        if (!makeRoom()) {
+        if (!evictIfFull()) {
             loop.meter()
                     .refusals()
                     .count(
@@ -93,14 +93,14 @@ final class UdpPort extends Swept {
         }
     }
 
-    private boolean makeRoom() {
-        if (sessions.size() >= MAX_SESSIONS && sessions.firstEntry().getValue().quietSeconds() >= GIVES_WAY_SECONDS) {
+    private boolean evictIfFull() {
+        if (sessions.size() >= MAX_SESSIONS && sessions.firstEntry().getValue().quietSeconds() >= EVICTABLE_SECONDS) {
             sessions.pollFirstEntry().getValue().close();
         }
         return sessions.size() < MAX_SESSIONS;
     }
 
-    /** One datagram that cannot be sent ends nothing. */
+    /** One failed datagram must not close the socket. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         loop.metrics().connectFailures++;

@@ -17,7 +17,7 @@ import net.statemesh.ingress.route.Routes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a socket open for each of the zone's UDP ports that an application has. */
+/** Keeps a socket open for each of the zone's UDP ports that has a route. */
 public final class UdpPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UdpPorts.class);
 
@@ -41,7 +41,7 @@ public final class UdpPorts implements AutoCloseable {
         this.routes = routes;
     }
 
-    /** By the routes of this moment; a port that another program has is tried again the next time. Does not block. */
+    /** Reconciles the sockets with the routes, without blocking. A port that is taken is retried by the next call. */
     public synchronized void follow() {
         Routes now = routes.get();
         ZoneSettings zone = now.zone();
@@ -67,7 +67,6 @@ public final class UdpPorts implements AutoCloseable {
         wanted.forEach(port -> sockets.computeIfAbsent(port, this::open));
     }
 
-    /** As {@link DatagramListener#answerFrom}. */
     public synchronized void answerFrom(Set<InetAddress> addresses) {
         sources = addresses;
         sockets.values().forEach(listener -> listener.answerFrom(addresses));

@@ -30,14 +30,17 @@ import net.statemesh.ingress.route.PathRoute;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** One client's datagrams, over a socket of their own to one replica, and its answers. */
+/**
+ * Relays one client's datagrams to one replica through a dedicated socket. Responses are limited to a multiple of the
+ * bytes received, which prevents amplification attacks.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // a datagram may be lost
 final class UdpSession extends ChannelInboundHandlerAdapter {
     static final int IDLE_SECONDS = 60;
 
-    /** As QUIC has it for an address that may be forged (RFC 9000, 8). */
+    /** The factor that QUIC allows for an unvalidated address (RFC 9000, 8). */
     private static final int AMPLIFICATION = 3;
-    /** Of IPv4 and UDP: what a forger pays, and his victim gets, is the whole packet. */
+    /** The IPv4 and UDP headers, which count because amplification concerns whole packets. */
     private static final int HEAD_BYTES = 28;
 
     private static final int MAX_DATAGRAM_BYTES = 65_535;
@@ -95,14 +98,13 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Once a second. */
     void sweep() {
         if (loop.tick() - introducedTick >= Introduction.REPEAT_SECONDS) {
             introduce();
         }
     }
 
-    /** Netty would cut datagrams at 2 KiB. */
+    /** Uses a large receive buffer, because Netty would truncate datagrams at 2 KiB. */
     static Bootstrap bootstrap(RouterLoop loop, Class<? extends DatagramChannel> type) {
         return new Bootstrap()
                 .group(loop.eventLoop())
@@ -111,8 +113,8 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
                 .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_DATAGRAM_BYTES));
     }
 
-    /** Whether it stays with its replica under the route as that is now. */
-    boolean goesOn(PathRoute now) {
+    /** Whether the session can keep its replica. If so, it adopts the current route. */
+    boolean canContinue(PathRoute now) {
         boolean stays = now.owner().equals(route.owner())
                 && !replica.hasEnded()
                 && !loop.isLost(replica.endpoint())
@@ -122,7 +124,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         return stays;
     }
 
-    /** Takes over the buffer. */
+    /** Takes ownership of the buffer. */
     void fromClient(ByteBuf data) {
         quietSinceTick = loop.tick();
         if (Introduction.isImitatedBy(data, replica.address())) {
@@ -173,7 +175,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Netty skips writes without content, so this goes to the socket directly. The transport of the JDK offers no such way. */
+    /** Sends directly on the socket, because Netty skips empty writes. The NIO transport cannot do this. */
     private void sendEmpty(Channel channel, ByteBuf empty, InetSocketAddress to) {
         empty.release();
         if (channel instanceof EpollDatagramChannel epoll && epoll.isActive() && epoll.fd() instanceof Socket socket) {
@@ -185,7 +187,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Nothing queues up: late is worse than lost. */
+    /** Drops the datagram instead of queuing it, because late is worse than lost. */
     private static void send(Channel socket, Object datagram) {
         if (socket.isWritable()) {
             socket.writeAndFlush(datagram);
@@ -194,7 +196,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Nobody listens at the replica's port. */
+    /** Usually means that nothing listens on the replica's port. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         loop.metrics().connectFailures++;
@@ -209,7 +211,7 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         return quietSeconds() >= route.timeoutSeconds(IDLE_SECONDS);
     }
 
-    /** Once; always true. */
+    /** Must be called only once. Always returns true, for use in a predicate. */
     boolean close() {
         back.channel().close();
         replica.requestEnded();

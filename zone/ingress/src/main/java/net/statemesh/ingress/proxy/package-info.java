@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Requests on their way: from a client's connection to a replica's and back, on one event loop. Bytes are looked at once and passed
- * on as they are; everything that waits is swept once a second.
+ * Forwards traffic between clients (the <em>front</em>) and replicas (the <em>back</em>). A request stays on one event
+ * loop, and its bytes are streamed. A sweep checks deadlines once a second. Start with {@code Exchange}.
  */
 @NullMarked
 package net.statemesh.ingress.proxy;

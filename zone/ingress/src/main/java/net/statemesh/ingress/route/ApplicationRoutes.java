@@ -25,14 +25,15 @@ import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one application or {@link IngressRoutes Ingress} wants routed to it: a pure function of it, its pods and the zone.
+ * The desired routes of one application, {@link IngressRoutes Ingress} or {@link DomainRoutes custom domain}, computed
+ * purely from it, its pods and the zone settings.
  *
- * @param application its name; of an Ingress {@code ingress/NAME}
- * @param createdMillis Unix time; decides clashes, the older wins
+ * @param application the name, with a prefix such as {@code ingress/} for other kinds
+ * @param createdMillis the Unix creation time; the older object wins a conflict
  * @param paths in the order of the entrypoints
- * @param alive endpoints of every replica that has not ended, ready or not: what leaves this list is drained
- * @param stopped whether no replicas are wanted
- * @param aliasOf of a {@link DomainRoutes domain}, whose name stands in {@code application}: its application
+ * @param alive the endpoints of all live replicas, ready or not; one that leaves this list is drained
+ * @param stopped whether the application is stopped or manually scaled to zero
+ * @param aliasOf for a domain, the name of its application
  * @param mirrorOf for a domain, the generated host whose routes it serves
  */
 public record ApplicationRoutes(
@@ -44,7 +45,7 @@ public record ApplicationRoutes(
         boolean stopped,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String aliasOf,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String mirrorOf) {
-    /** Applications before Ingresses, then older first; names decide between applications of one moment, so that every router decides alike. */
+    /** Orders applications before Ingresses, then by age, then by name, so that all routers agree. */
     public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes, Boolean>comparing(
                     ApplicationRoutes::isIngress)
             .thenComparingLong(routes -> routes.createdMillis)
@@ -56,7 +57,6 @@ public record ApplicationRoutes(
         alive = List.copyOf(alive);
     }
 
-    /** Without a mirrored host. */
     public ApplicationRoutes(
             String project,
             String application,
@@ -68,7 +68,6 @@ public record ApplicationRoutes(
         this(project, application, createdMillis, paths, alive, stopped, aliasOf, null);
     }
 
-    /** Of an application or an Ingress. */
     public ApplicationRoutes(
             String project,
             String application,
@@ -79,20 +78,19 @@ public record ApplicationRoutes(
         this(project, application, createdMillis, paths, alive, stopped, null);
     }
 
-    /** Of an application that runs. */
     public ApplicationRoutes(
             String project, String application, long createdMillis, List<PathClaim> paths, List<Endpoint> alive) {
         this(project, application, createdMillis, paths, alive, false);
     }
 
     /**
-     * One path of one host.
+     * A claim to one path of one host.
      *
-     * @param host lower case; for UDP what {@link RouteTable#udpHost} makes of the zone's port
+     * @param host lower case; for UDP, the result of {@link RouteTable#udpHost}
      * @param endpoints ready replicas only
-     * @param scaled whose requests these are, where they are counted
+     * @param scaled the application whose requests are counted, if any
      * @param handling null for plain HTTP
-     * @param backends for a path of an Ingress, its {@link net.statemesh.api.ingress.BackendIds}
+     * @param backends for an Ingress path, its {@link net.statemesh.api.ingress.BackendIds}
      */
     public record PathClaim(
             String host,
@@ -115,7 +113,6 @@ public record ApplicationRoutes(
             handling = Handling.PLAIN.equals(handling) ? null : handling;
         }
 
-        /** For an entrypoint, whose backend is its application. */
         public PathClaim(
                 String host,
                 String path,
@@ -128,7 +125,6 @@ public record ApplicationRoutes(
             this(host, path, exact, port, balancing, endpoints, scaled, handling, List.of());
         }
 
-        /** Of plain HTTP. */
         public PathClaim(
                 String host,
                 String path,
@@ -140,7 +136,6 @@ public record ApplicationRoutes(
             this(host, path, exact, port, balancing, endpoints, scaled, null);
         }
 
-        /** Whose requests are not counted. */
         public PathClaim(
                 String host, String path, boolean exact, int port, Balancing balancing, List<Endpoint> endpoints) {
             this(host, path, exact, port, balancing, endpoints, null);
@@ -150,7 +145,7 @@ public record ApplicationRoutes(
             return new PathClaim(otherHost, path, exact, port, balancing, endpoints, scaled, handling, backends);
         }
 
-        /** A refused path has no replicas. */
+        /** Replaces the handling. A refused path loses its replicas. */
         PathClaim with(Handling other) {
             return other.refused() == null
                     ? new PathClaim(host, path, exact, port, balancing, endpoints, scaled, other, backends)
@@ -171,11 +166,7 @@ public record ApplicationRoutes(
         return project + "/" + application;
     }
 
-    /**
-     * Computes the routes; an application that holds no host yet has none.
-     *
-     * @param pods all pods of this application, in any order
-     */
+    /** Computes an application's routes from all of its pods. Only granted hosts get routes. */
     public static ApplicationRoutes of(Application application, List<Pod> pods, ZoneSettings zone) {
         List<Pod> replicas = pods.stream()
                 .filter(Replicas::isAlive)
@@ -243,7 +234,7 @@ public record ApplicationRoutes(
                         status.canaryPercent());
     }
 
-    /** The entrypoint's host, when the master has given it to this application. */
+    /** Returns the entrypoint's host, or null unless the master has granted it to this application. */
     private static @Nullable String heldHost(Application application, Entrypoint entrypoint, ZoneSettings zone) {
         ApplicationStatus status = application.getStatus();
         if (status == null || status.id() == null) {

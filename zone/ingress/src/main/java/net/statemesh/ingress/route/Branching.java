@@ -14,11 +14,11 @@ import net.statemesh.ingress.http1.RequestHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a router needs of a {@link net.statemesh.api.ingress.Branch}.
+ * The router's view of a {@link net.statemesh.api.ingress.Branch}.
  *
- * @param shares empty where all replicas are alike
- * @param timeoutMillis how long a backend may take to start its response; null for the usual timeout
- * @param backend names the Services behind the path where sticky sessions must tell them apart
+ * @param shares the weighted backends; empty if traffic is not split
+ * @param timeoutMillis how long a backend may take to start its response; null for the default
+ * @param backend the names of the path's Services, if sticky sessions must distinguish them
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Branching(
@@ -54,7 +54,7 @@ public record Branching(
         shares = Absent.list(shares);
     }
 
-    /** @param query the request's {@link #parameters} */
+    /** Whether the request matches. {@code query} holds its {@link #parameters}. */
     boolean fits(RequestHead request, Map<String, List<String>> query) {
         if (match.method() != null && !request.is(match.method())) {
             return false;
@@ -79,7 +79,7 @@ public record Branching(
                     .build(request.query())
                     .parameters();
         } catch (IllegalArgumentException _) {
-            return Map.of(); // a % without its two digits
+            return Map.of(); // a malformed percent escape
         }
     }
 }

@@ -4,7 +4,7 @@ package net.statemesh.ingress.route;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.function.Consumer;
 
-/** Tells of an object as it was and as it is, whatever happened to it. */
+/** Passes every added or deleted object to one callback, and both versions of an updated one. */
 record Changes<T>(Consumer<T> touched) implements ResourceEventHandler<T> {
     @Override
     public void onAdd(T added) {

@@ -8,19 +8,14 @@ import java.util.function.Consumer;
 import net.statemesh.api.node.NodeLife;
 
 /**
- * Keeps the names of dead nodes: their replicas get no requests, whatever was last said about them. Those of a silent or lost node do
- * until the master ends them: they may well serve.
+ * Tracks the names of dead nodes, whose replicas get no requests whatever their pod status says. Replicas on a silent
+ * or lost node may still work, and get requests until the master terminates them.
  */
 final class DeadNodes implements ResourceEventHandler<Node> {
     private final Set<String> names;
     private final Consumer<String> changed;
 
-    /**
-     * Starts with what {@code names} holds.
-     *
-     * @param names safe for use by several threads
-     * @param changed told the name of a node that died or came back
-     */
+    /** {@code names} must be thread-safe. {@code changed} receives the name of each node that dies or recovers. */
     DeadNodes(Set<String> names, Consumer<String> changed) {
         this.names = names;
         this.changed = changed;
@@ -36,7 +31,7 @@ final class DeadNodes implements ResourceEventHandler<Node> {
         note(after.getMetadata().getName(), NodeLife.of(after) == NodeLife.DEAD);
     }
 
-    /** What ran on a node that left the zone is up to the replicas' own objects. */
+    /** After a node is deleted, its pods' own status decides. */
     @Override
     public void onDelete(Node node, boolean lastStateUnknown) {
         note(node.getMetadata().getName(), false);

@@ -4,9 +4,9 @@ package net.statemesh.ingress.route;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The requests for one {@link Scaled} application: counted by all event loops, read by one thread. */
+/** The request counts of one {@link Scaled} application, written by all event loops and read by one thread. */
 public final class Demand {
-    /** For all applications together there is room for as many held requests as for this many of them. */
+    /** The router-wide limit on held requests, as a multiple of one application's. */
     private static final int APPLICATIONS_HELD_IN_FULL = 8;
 
     private final LongAdder began = new LongAdder();
@@ -39,7 +39,9 @@ public final class Demand {
         ended.increment();
     }
 
-    /** Takes a place for a request that waits for a replica; false when {@code most} are taken, or the router has none left. */
+    /**
+     * Reserves a slot for a held request. Returns false if {@code most} are taken or the router-wide limit is reached.
+     */
     public boolean hold(int most) {
         boolean room = held.incrementAndGet() <= most;
         room &= heldForAll.incrementAndGet() <= (long) most * APPLICATIONS_HELD_IN_FULL;
@@ -49,13 +51,12 @@ public final class Demand {
         return room;
     }
 
-    /** Gives back what {@link #hold} took. */
     public void release() {
         held.decrementAndGet();
         heldForAll.decrementAndGet();
     }
 
-    /** Whether requests wait that no replica has taken yet. */
+    /** Whether any request is held. */
     public boolean isWaitedFor() {
         return held.get() > 0;
     }
@@ -66,7 +67,7 @@ public final class Demand {
         perSecond = (beganByNow - beganBefore) / seconds;
         if (beganByNow == beganBefore && beganByNow == endedByNow) {
             busy = false;
-            // a request that came just now has still found it busy
+            // A concurrent request may have seen busy as true and skipped the notification.
             if (began.sum() != beganByNow) {
                 awake();
             }
@@ -74,12 +75,12 @@ public final class Demand {
         beganBefore = beganByNow;
     }
 
-    /** Whether a request was under way in the last period, or has been since. */
+    /** Whether a request was active during or since the last period. */
     boolean isBusy() {
         return busy;
     }
 
-    /** In the last whole period. */
+    /** The rate in the last complete period. */
     double perSecond() {
         return perSecond;
     }

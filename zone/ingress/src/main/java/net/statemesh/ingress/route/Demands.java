@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.api.traffic.TrafficReport;
 
-/** The {@link Demand} of every application that routes name as {@link Scaled}. */
+/** The {@link Demand} of every {@link Scaled} application. */
 public final class Demands {
     private static final double HUNDREDTHS = 100;
 
@@ -33,25 +33,25 @@ public final class Demands {
         return applications.isEmpty();
     }
 
-    /** Requests that wait for a replica now. */
+    /** The number of held requests. */
     public int held() {
         return held.get();
     }
 
-    /** Waits until a quiet application has got a request; gives whether one has. */
-    public boolean awaitNews(Duration patience) throws InterruptedException {
-        boolean any = news.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
+    /** Waits until an idle application gets a request. Returns false on timeout. */
+    public boolean awaitNews(Duration timeout) throws InterruptedException {
+        boolean any = news.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
         news.drainPermits();
         return any;
     }
 
-    /** Takes the rates of the time since the last call. */
+    /** Computes the request rates since the last call. */
     public void endPeriod(Duration length) {
         double seconds = length.toNanos() / 1e9;
         applications.values().forEach(demand -> demand.endPeriod(seconds));
     }
 
-    /** Where there is not room for all, those that are waited for come first. */
+    /** Builds a report. If it must be truncated, applications with held requests come first. */
     public TrafficReport report() {
         List<Map.Entry<String, Demand>> busy = new ArrayList<>();
         for (Map.Entry<String, Demand> each : applications.entrySet()) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.domain.CustomDomain;
 
-/** A customer's own domain gets what the generated host of its application gets. Pure. */
+/** Derives a custom domain's routes from those of its application's generated host. Pure. */
 final class DomainRoutes {
-    /** Before the name of a domain where an application's would stand; no name has a slash. */
+    /** Distinguishes a domain's key from an application's, since names contain no slash. */
     static final String PREFIX = "domain/";
 
     private DomainRoutes() {}
@@ -29,7 +29,7 @@ final class DomainRoutes {
                 domain.getSpec() == null ? "" : domain.getSpec().application());
     }
 
-    /** Empty unless the master has found that DNS names this very application. */
+    /** Returns empty unless the master has verified that the domain's DNS points to this application. */
     static Optional<ApplicationRoutes> of(CustomDomain domain, ApplicationRoutes application, ZoneSettings zone) {
         String name = domain.getMetadata().getName();
         String provenFor =

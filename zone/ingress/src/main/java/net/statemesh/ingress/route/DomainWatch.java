@@ -16,7 +16,7 @@ import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.domain.CustomDomain;
 
-/** Watches customers' domains. Until it has seen them, the routes that were saved of them stay. */
+/** Watches custom domains. Their saved routes stay in use until the first sync. */
 final class DomainWatch implements AutoCloseable {
     private static final String BY_APPLICATION = "application";
 
@@ -24,7 +24,7 @@ final class DomainWatch implements AutoCloseable {
     private final Consumer<String> changed;
     private volatile boolean hasFailed;
 
-    /** @param changed told the key of routes that may be others now; empty: all */
+    /** {@code changed} receives the key of routes to recompute, or an empty string for all. */
     DomainWatch(KubernetesClient client, Consumer<String> changed) {
         this.changed = changed;
         domains = client.resources(CustomDomain.class).inAnyNamespace().runnableInformer(0);
@@ -43,7 +43,7 @@ final class DomainWatch implements AutoCloseable {
         var _ = domains.start().whenComplete((_, _) -> changed.accept(""));
     }
 
-    /** Known, or not to be had for now, as with the roles of an earlier installation. */
+    /** Whether the watch has synced or failed, as it does with an older installation's RBAC roles. */
     boolean isSettled() {
         return hasFailed || isKnown();
     }
@@ -58,7 +58,7 @@ final class DomainWatch implements AutoCloseable {
         return domain != null && domain.verified();
     }
 
-    /** These keys of domains, and those of the domains of these applications. */
+    /** Returns the domain keys among {@code keys}, plus those of the listed applications' domains. */
     Set<String> touchedBy(Collection<String> keys) {
         return keys.stream()
                 .flatMap(key -> DomainRoutes.isKey(key)

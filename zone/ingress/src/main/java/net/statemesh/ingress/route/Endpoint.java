@@ -6,10 +6,10 @@ import net.statemesh.api.route.BackendTls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one replica listens.
+ * The address and port of one replica.
  *
- * @param address literal IP address of the pod
- * @param replica name of the pod: a new pod with an old address is another endpoint
+ * @param address the pod's IP address
+ * @param replica the pod's name, so that a new pod with a reused address is a different endpoint
  * @param transport null for HTTP/1.1 without TLS
  */
 public record Endpoint(

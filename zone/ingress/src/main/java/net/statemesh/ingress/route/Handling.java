@@ -12,9 +12,9 @@ import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an entrypoint asks for beyond plain HTTP.
+ * An entrypoint's settings beyond plain HTTP forwarding.
  *
- * @param canary names of the replicas that get {@code canaryPercent} of the requests together
+ * @param canary the names of the replicas that together get {@code canaryPercent} of the requests
  * @param refused set if the configuration cannot be applied, so that requests get an error
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -32,7 +32,6 @@ public record Handling(
         canary = Absent.list(canary);
     }
 
-    /** For a path that is served. */
     public Handling(
             Entrypoint.Protocol protocol,
             Entrypoint.@Nullable ProxyProtocol proxyProtocol,
@@ -43,7 +42,6 @@ public record Handling(
         this(protocol, proxyProtocol, rules, canary, canaryPercent, branching, null);
     }
 
-    /** Of a path that has nothing but its place. */
     public Handling(
             Entrypoint.Protocol protocol,
             Entrypoint.@Nullable ProxyProtocol proxyProtocol,
@@ -53,7 +51,11 @@ public record Handling(
         this(protocol, proxyProtocol, rules, canary, canaryPercent, null);
     }
 
-    /** IllegalArgumentException for rules that the master does not accept either: routers see a spec before it has looked. */
+    /**
+     * Validates the rules, because routers see a spec before the master does.
+     *
+     * @throws IllegalArgumentException if they are invalid
+     */
     public static Handling of(
             Entrypoint.Protocol protocol,
             Entrypoint.@Nullable ProxyProtocol proxyProtocol,

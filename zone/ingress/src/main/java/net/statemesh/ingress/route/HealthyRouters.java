@@ -12,24 +12,24 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.route.AddressRange;
 import org.jspecify.annotations.Nullable;
 
-/** Where the public reaches the routers that are well. Pure. */
+/** Computes the public addresses of healthy routers. Pure. */
 final class HealthyRouters {
     private HealthyRouters() {}
 
-    /** Where none seems to be, all count: the verdict is then more likely wrong than every router dead. */
+    /** Returns all routers if none looks healthy, because wrong health data is then likelier than a total outage. */
     static List<InetAddress> of(List<Pod> routers, Function<String, @Nullable Node> nodes) {
-        List<InetAddress> well = new ArrayList<>();
+        List<InetAddress> healthy = new ArrayList<>();
         List<InetAddress> all = new ArrayList<>();
         for (Pod router : routers) {
             Node node = nodes.apply(String.valueOf(router.getSpec().getNodeName()));
             if (node != null) {
                 all.addAll(addresses(node));
                 if (Replicas.isAlive(router) && Replicas.isReady(router) && NodeLife.of(node) != NodeLife.DEAD) {
-                    well.addAll(addresses(node));
+                    healthy.addAll(addresses(node));
                 }
             }
         }
-        return (well.isEmpty() ? all : well).stream().distinct().toList();
+        return (healthy.isEmpty() ? all : healthy).stream().distinct().toList();
     }
 
     private static List<InetAddress> addresses(Node node) {

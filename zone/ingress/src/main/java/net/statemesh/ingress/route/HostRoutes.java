@@ -14,7 +14,10 @@ import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** Everything behind one host: exact paths first, then prefixes, longest first, then an Ingress's default backend. */
+/**
+ * The routes of one host in match order: exact paths, prefixes from longest to shortest, then an Ingress's default
+ * backend.
+ */
 public final class HostRoutes {
     private final String host;
     private final byte[] hostBytes;
@@ -40,7 +43,7 @@ public final class HostRoutes {
         asksForCertificates = rules.stream().anyMatch(each -> each.authority() != null);
     }
 
-    /** @param previous the routes of this host so far; those that have not changed are kept */
+    /** Builds a host's routes, reusing the unchanged ones of {@code previous}. */
     static HostRoutes assemble(
             String host,
             List<HostPaths.Claimed> paths,
@@ -98,12 +101,12 @@ public final class HostRoutes {
                         before);
     }
 
-    /** The route for the path {@code bytes[from, to)}, without query; null when none fits. */
+    /** Returns the route for the path {@code bytes[from, to)}, without query, or null. */
     public @Nullable PathRoute find(byte[] bytes, int from, int to) {
         return find(bytes, from, to, null);
     }
 
-    /** The same for a whole request, which routes may ask more of than a path. */
+    /** Also matches the request's method, headers and query. */
     public @Nullable PathRoute find(RequestHead request) {
         return find(request.bytes(), request.pathStart(), request.pathEnd(), request);
     }
@@ -119,14 +122,13 @@ public final class HostRoutes {
     }
 
     /**
-     * Whether a replica could read the path, for which {@link #find} gave this route, as one that other rules guard: {@code /x/../admin},
-     * {@code /%61dmin}, {@code /ADMIN}. Or whether it climbs out of what it is rewritten to.
+     * Whether a replica could read the path, which matched {@code found}, as one guarded by other rules
+     * ({@code /x/../admin}, {@code /%61dmin}, {@code /ADMIN}), or whether the path escapes its rewritten prefix.
      */
     public boolean isAmbiguous(PathRoute found, byte[] bytes, int from, int to) {
         return isAmbiguous(found, bytes, from, to, null);
     }
 
-    /** The same for a whole request. */
     public boolean isAmbiguous(PathRoute found, RequestHead request) {
         return isAmbiguous(found, request.bytes(), request.pathStart(), request.pathEnd(), request);
     }
@@ -137,17 +139,17 @@ public final class HostRoutes {
                 || (inherited != null && inherited.isAmbiguous(found, bytes, from, to));
     }
 
-    /** Whether {@link #find} gave a refused route because another route to its backend requires a client certificate. */
+    /** Whether {@code found} is refused because another route to its backend requires a client certificate. */
     public boolean isClosedByCertificate(PathRoute found) {
         return inherited != null && inherited.isClosedByCertificate(found);
     }
 
-    /** The route of whole TCP connections; null for any other host. */
+    /** Returns the route that relays TCP connections, or null for an HTTP or UDP host. */
     public @Nullable PathRoute ofConnections() {
         return isHttp || routes[0].handling().protocol() == Entrypoint.Protocol.UDP ? null : routes[0];
     }
 
-    /** Whether a route wants certificates of its clients. */
+    /** Whether any route requires client certificates. */
     public boolean asksForCertificates() {
         return asksForCertificates;
     }
@@ -169,7 +171,7 @@ public final class HostRoutes {
         return hash == otherHash && Ascii.equalsIgnoreCase(bytes, from, to, hostBytes);
     }
 
-    /** Hash of a host in any case. */
+    /** Hashes a host name, ignoring case. */
     static int hash(byte[] bytes, int from, int to) {
         int hash = 0;
         for (int at = from; at < to; at++) {

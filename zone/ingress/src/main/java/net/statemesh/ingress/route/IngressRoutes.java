@@ -33,18 +33,15 @@ import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an Ingress wants routed to it. Addresses come from the pods of its own namespace and never from endpoints, which whoever has a namespace
- * may write: those could lead the router, whom every wall lets in, to anybody.
- *
- * @param services of the namespace, by name
- * @param applications of the namespace, by name
- * @param pods of the namespace
+ * Computes the routes of an Ingress from the Services, applications and pods of its namespace. Addresses never come
+ * from Endpoints objects. A namespace owner can write those, and could make the router, which every network policy
+ * admits, connect to any pod.
  */
 record IngressRoutes(
         Function<String, @Nullable Service> services,
         Function<String, @Nullable Application> applications,
         List<Pod> pods) {
-    /** Before the name of an Ingress where an application's would stand; no name has a slash. */
+    /** Distinguishes an Ingress's key from an application's, since names contain no slash. */
     static final String PREFIX = "ingress/";
 
     private static final int PERCENT = 100;
@@ -75,7 +72,10 @@ record IngressRoutes(
                 .toList();
     }
 
-    /** A path that is refused or whose Service is missing stays, without replicas: its requests must not go to a shorter path. */
+    /**
+     * Keeps a refused path, or one whose Service is missing, without replicas, so that its requests do not fall through
+     * to a shorter path.
+     */
     ApplicationRoutes of(Ingress ingress, List<IngressPath> paths) {
         Balancing balancing = Balancing.of(ingress.getMetadata().getAnnotations());
         boolean tls = IngressRules.backendsSpeakTls(ingress);
@@ -84,10 +84,10 @@ record IngressRoutes(
         for (IngressPath path : paths) {
             Branch branch = path.branch();
             // a backend with weight 0 stays alive, so that its requests in flight can finish
-            List<Behind> all = branch == null
-                    ? List.of(behind(path, 1, tls, null, alive))
+            List<ServiceBackend> all = branch == null
+                    ? List.of(resolveBackend(path, 1, tls, null, alive))
                     : branch.backends().stream()
-                            .map(backend -> behind(path.to(backend), backend.weight(), tls, backend.tls(), alive))
+                            .map(backend -> resolveBackend(path.to(backend), backend.weight(), tls, backend.tls(), alive))
                             .toList();
             claims.add(claim(
                     path,
@@ -106,13 +106,13 @@ record IngressRoutes(
     }
 
     /**
-     * What is behind the port of a Service.
+     * The replicas behind one Service port.
      *
      * @param port 0 if the Service or its port does not exist
-     * @param canary those of {@code ready} that belong to a canary release
+     * @param canary the subset of {@code ready} that belongs to a canary release
      * @param ids its {@link BackendIds}
      */
-    private record Behind(
+    private record ServiceBackend(
             String service,
             int weight,
             int port,
@@ -135,7 +135,7 @@ record IngressRoutes(
     }
 
     private static ApplicationRoutes.PathClaim claim(
-            IngressPath path, List<Behind> services, Balancing balancing, List<String> backends) {
+            IngressPath path, List<ServiceBackend> services, Balancing balancing, List<String> backends) {
         Branching branching = branching(path, services);
         return new ApplicationRoutes.PathClaim(
                 path.host(),
@@ -156,7 +156,7 @@ record IngressRoutes(
     }
 
     /** The Gateway API requires 500 for a backend that does not exist. A plain Ingress path returns 503, like one without ready replicas. */
-    private static @Nullable Branching branching(IngressPath path, List<Behind> services) {
+    private static @Nullable Branching branching(IngressPath path, List<ServiceBackend> services) {
         Branch branch = path.branch();
         List<Branching.Share> shares = services.isEmpty()
                 ? List.of(new Branching.Share(1, List.of(), true))
@@ -170,19 +170,19 @@ record IngressRoutes(
                 branch != null && branch.wholePath(),
                 branch == null ? null : branch.timeoutMillis(),
                 rules != null && Boolean.TRUE.equals(rules.sticky())
-                        ? services.stream().map(Behind::service).sorted().collect(Collectors.joining(","))
+                        ? services.stream().map(ServiceBackend::service).sorted().collect(Collectors.joining(","))
                         : null);
         return branching.equals(Branching.NONE) ? null : branching;
     }
 
-    /** @param alive collects the endpoints of all pods that have not terminated */
-    private Behind behind(
+    /** Resolves a path's Service, and adds the endpoints of its live pods to {@code alive}. */
+    private ServiceBackend resolveBackend(
             IngressPath path, int weight, boolean tls, @Nullable BackendTls verified, Set<Endpoint> alive) {
         Service service = services.apply(path.service());
         ServicePort port = service == null ? null : path.portOf(service).orElse(null);
         List<String> ids = new ArrayList<>(BackendIds.ofService(path, service));
         if (service == null || port == null) {
-            return new Behind(path.service(), weight, 0, List.of(), List.of(), 0, null, ids);
+            return new ServiceBackend(path.service(), weight, 0, List.of(), List.of(), 0, null, ids);
         }
         boolean unreadyToo = Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
         Endpoint.Transport transport = transport(port, tls, verified);
@@ -214,7 +214,7 @@ record IngressRoutes(
                 }
             }
         }
-        return new Behind(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
+        return new ServiceBackend(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
     }
 
     /**
@@ -261,7 +261,7 @@ record IngressRoutes(
                 : null;
     }
 
-    /** The address of a pod in its node's network is the node's. */
+    /** Returns the Service's live pods, except those with {@code hostNetwork}, whose address is the node's. */
     private List<Pod> chosenBy(Service service) {
         return IngressPath.selectorOf(service).stream()
                 .flatMap(selector ->
@@ -272,7 +272,7 @@ record IngressRoutes(
                 .toList();
     }
 
-    /** Requests to the replicas of an application count for it, and wake it, by whichever way they come. */
+    /** Requests through an Ingress also count for an application's autoscaling, and wake it. */
     private @Nullable Scaled scaled(Service service) {
         return IngressPath.selectorOf(service)
                 .map(selector -> selector.get(Labels.APPLICATION))

@@ -32,13 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches Ingresses where the router may; where it may not, applications are served all the same. Services and the pods that are no application's are
- * watched only from the first Ingress on that the zone serves: somebody's cluster may have very many.
+ * Watches Ingresses if the router has permission; applications are served either way. Services and pods outside
+ * applications are watched only once an Ingress is served, because an existing cluster may have very many.
  */
 final class IngressWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IngressWatch.class);
     private static final Set<Integer> REFUSALS = Set.of(403, 404);
-    private static final Duration ASKS_AGAIN = Duration.ofSeconds(15);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
     private final SharedIndexInformer<Application> applications;
@@ -49,12 +49,12 @@ final class IngressWatch implements AutoCloseable {
     private final PodsByNode otherPodsByNode;
     private final DomainWatch domains;
     private final Consumer<String> changed;
-    private @Nullable Daemon asking;
+    private @Nullable Daemon permissionCheck;
     private volatile boolean refused;
     private volatile boolean allowed;
     private volatile boolean needsBackends;
 
-    /** @param changed told the key of routes that may be others now; empty: all */
+    /** {@code changed} receives the key of routes to recompute, or an empty string for all. */
     IngressWatch(
             KubernetesClient client,
             SharedIndexInformer<Application> applications,
@@ -82,13 +82,13 @@ final class IngressWatch implements AutoCloseable {
     }
 
     void start() {
-        asking = Daemon.start("ingresses", Set.of(KubernetesClientException.class), () -> {
+        permissionCheck = Daemon.start("ingresses", Set.of(KubernetesClientException.class), () -> {
             if (!allowed && mayList()) {
                 allowed = true;
                 refused = false;
                 KubernetesRoutes.start(ingresses, changed);
             }
-            return ASKS_AGAIN;
+            return RETRY_INTERVAL;
         });
     }
 
@@ -121,7 +121,7 @@ final class IngressWatch implements AutoCloseable {
         return ingresses.getStore().list().stream().map(IngressRoutes::key).toList();
     }
 
-    /** The Ingresses of the projects that have a pod on one of these nodes. */
+    /** Returns the keys of the Ingresses in projects that have a pod on one of these nodes. */
     List<String> keysBeside(PodsByNode replicasByNode, Set<String> nodes) {
         return Stream.concat(replicasByNode.on(nodes), otherPodsByNode.on(nodes))
                 .map(pod -> pod.getMetadata().getNamespace())
@@ -131,7 +131,10 @@ final class IngressWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether nothing is missing that routes are made of; until then those that were saved stay. */
+    /**
+     * Whether all needed watches have synced, starting those of the backends on first need. Until then, saved routes
+     * stay in use.
+     */
     boolean isKnown(ZoneSettings zone, Collection<String> keys) {
         if (!ingresses.hasSynced()) {
             return refused;
@@ -149,9 +152,8 @@ final class IngressWatch implements AutoCloseable {
     }
 
     /**
-     * Empty for an Ingress that is gone, or of which nothing is served.
-     *
-     * @param counts which pods it may lead to
+     * Computes routes to the pods that match {@code counts}. Returns empty if the Ingress is deleted or has no served
+     * path.
      */
     Optional<ApplicationRoutes> routes(String key, ZoneSettings zone, Predicate<Pod> counts) {
         Ingress ingress = byKey(key);
@@ -204,8 +206,8 @@ final class IngressWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        if (asking != null) {
-            asking.close();
+        if (permissionCheck != null) {
+            permissionCheck.close();
         }
         List.of(ingresses, services, otherPods).forEach(SharedIndexInformer::stop);
     }

@@ -42,8 +42,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches applications, Ingresses, their pods and the zone's settings, and keeps {@link LiveRoutes} up to date. While the API is away nothing
- * changes; when it is back the watches list everything anew and differences are applied.
+ * Watches applications, Ingresses, domains, pods, nodes and the zone settings, and reconciles {@link LiveRoutes}.
+ *
+ * <p>Informer threads record the keys of changed objects. One worker thread recomputes those keys from the informer
+ * caches and applies them together. It waits for the initial lists, because partial data would remove routes. While the
+ * API server is unavailable, the routes stay unchanged.
  */
 public final class KubernetesRoutes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesRoutes.class);
@@ -72,7 +75,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         this(client, routes, null);
     }
 
-    /** @param localConsole where the console listens; null to find its pods */
+    /** A null {@code localConsole} routes to the console's pods. */
     public KubernetesRoutes(KubernetesClient client, LiveRoutes routes, @Nullable Endpoint localConsole) {
         console = new ConsoleRoutes(client, localConsole, this::noteChange);
         this.routes = routes;
@@ -108,7 +111,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         healthyRouters = HealthyRouters.of(routers.getStore().list(), nodes.getStore()::getByKey);
     }
 
-    /** Where the public reaches the routers that are pods, and well. */
+    /** Returns the public addresses of the healthy router pods. */
     public List<InetAddress> healthyRouters() {
         return healthyRouters;
     }
@@ -128,9 +131,9 @@ public final class KubernetesRoutes implements AutoCloseable {
         return Informers.paged(objects).itemStore(kept);
     }
 
-    /** @param changed told that everything has, when the list is there */
+    /** Starts an informer, and reports everything as changed once it has synced. */
     static void start(SharedIndexInformer<?> informer, Consumer<String> changed) {
-        // whatever went wrong, the routes of before are better than none: go on trying
+        // Retry after any failure, because stale routes are better than none.
         informer.exceptionHandler((started, failure) -> true);
         informer.start().whenComplete((done, failure) -> changed.accept(""));
     }
@@ -140,7 +143,7 @@ public final class KubernetesRoutes implements AutoCloseable {
                 pod.getMetadata().getNamespace(), pod.getMetadata().getLabels().getOrDefault(Labels.APPLICATION, ""));
     }
 
-    /** Starts watching; returns at once, also when the API cannot be reached yet. */
+    /** Starts watching without blocking, even if the API server is unreachable. */
     public void start() {
         List.of(applications, pods, nodes, settings).forEach(informer -> start(informer, this::noteChange));
         start(routers, _ -> noteRouters());
@@ -154,14 +157,13 @@ public final class KubernetesRoutes implements AutoCloseable {
         return new Changes<>(object -> noteChange(key.apply(object)));
     }
 
-    /** A node died or came back. */
     private void noteNode(String node) {
         Set<String> changedNodes = Set.of(node);
         podsByNode.on(changedNodes).map(KubernetesRoutes::applicationOf).forEach(this::noteChange);
         ingresses.keysBeside(podsByNode, changedNodes).forEach(this::noteChange);
     }
 
-    /** @param key of an application or an Ingress; empty: all of them */
+    /** Queues a key for the worker. The empty key means all. */
     private synchronized void noteChange(String key) {
         everythingChanged |= key.isEmpty();
         changed.add(key);
@@ -182,7 +184,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         return Duration.ZERO;
     }
 
-    /** What could not be applied comes again with what changes meanwhile. */
+    /** Requeues keys after a failed update. */
     private void noteChanges(Set<String> keys) {
         if (keys.isEmpty()) {
             noteChange("");
@@ -202,7 +204,6 @@ public final class KubernetesRoutes implements AutoCloseable {
         return keys;
     }
 
-    /** Half a picture would take routes away: wait until all lists are there. */
     private boolean isComplete() {
         return applications.hasSynced() && pods.hasSynced() && nodes.hasSynced() && settings.hasSynced();
     }
@@ -217,7 +218,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         try {
             zone = ZoneSettings.from(maps.getFirst());
         } catch (IllegalArgumentException e) {
-            // the next settings change every route, so nothing is lost by waiting for them
+            // New settings recompute every route, so dropping these keys loses nothing.
             LOG.warn("event=settings-not-understood cause=\"{}\"", e.getMessage());
             return;
         }
@@ -263,7 +264,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
     }
 
-    /** One application that cannot be understood keeps the routes it has, and is in nobody's way. */
+    /** Returns empty for an invalid application, which keeps its current routes and does not affect others. */
     private Optional<ApplicationRoutes> routesOf(String key, Application application, ZoneSettings zone) {
         return routesOf(
                 application,
@@ -295,7 +296,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
     }
 
-    /** What the replicas on dead nodes would be reached at. */
+    /** Returns the endpoints of replicas on dead nodes. */
     private Set<Endpoint> lost(ZoneSettings zone) {
         if (deadNodes.isEmpty()) {
             return Set.of();
@@ -328,10 +329,10 @@ public final class KubernetesRoutes implements AutoCloseable {
         return keys;
     }
 
-    /** Waits until the routes come from the API; gives whether they do by then. */
-    public boolean awaitFirst(Duration patience) {
+    /** Waits for the first complete sync. Returns false on timeout. */
+    public boolean awaitFirst(Duration timeout) {
         try {
-            first.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            first.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
@@ -340,12 +341,11 @@ public final class KubernetesRoutes implements AutoCloseable {
         return first.isDone();
     }
 
-    /** Whether the routes come from the API since the start, not only from disk. */
+    /** Whether the routes have been fully loaded from the API server since startup. */
     public boolean isSynced() {
         return first.isDone();
     }
 
-    /** Whether all watches are connected at this moment. */
     public boolean isWatching() {
         return applications.isWatching()
                 && pods.isWatching()

@@ -11,7 +11,9 @@ import java.util.function.Supplier;
 import net.statemesh.api.ZoneSettings;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of this moment: one writer at a time, readers without locks. */
+/**
+ * Holds the current routes. Writers synchronize and publish an immutable snapshot, which readers get without locking.
+ */
 public final class LiveRoutes implements Supplier<Routes> {
     private final RouteLedger ledger = new RouteLedger();
     private final List<Consumer<List<Endpoint>>> drains = new ArrayList<>();
@@ -24,21 +26,20 @@ public final class LiveRoutes implements Supplier<Routes> {
         return now;
     }
 
-    /** Asks to be told which endpoints' replicas have ended. */
+    /** Registers a callback for every route change. It receives the endpoints of terminated replicas, if any. */
     public synchronized void onEnded(Consumer<List<Endpoint>> drain) {
         drains.add(drain);
     }
 
-    /** Takes what applications want now; no replica is lost. */
     public void apply(@Nullable ZoneSettings zone, Collection<ApplicationRoutes> wanted, Collection<String> removed) {
         apply(zone, wanted, removed, Set.of());
     }
 
     /**
-     * Takes what applications want now, and puts the new table in use at once.
+     * Applies the desired routes and publishes the new table atomically.
      *
-     * @param removed keys of applications that are no more
-     * @param lost all replicas whose node is dead
+     * @param removed the keys of deleted applications
+     * @param lost all replicas on dead nodes
      */
     public synchronized void apply(
             @Nullable ZoneSettings zone,
@@ -68,13 +69,13 @@ public final class LiveRoutes implements Supplier<Routes> {
         return change != null;
     }
 
-    /** Everything needed to serve again after a restart; what changes from now on is in {@link #takeUnsaved}. */
+    /** Returns a full snapshot, and resets the changes tracked for {@link #takeUnsaved}. */
     public synchronized SavedRoutes saved() {
         unsaved.clear();
         return new SavedRoutes(now.zone(), List.copyOf(ledger.applications()), List.of());
     }
 
-    /** What has changed since this or {@link #saved} was called last. */
+    /** Returns the changes since the last call of this method or {@link #saved}. */
     public synchronized SavedRoutes takeUnsaved() {
         List<ApplicationRoutes> changed = new ArrayList<>();
         List<String> removed = new ArrayList<>();
@@ -90,22 +91,19 @@ public final class LiveRoutes implements Supplier<Routes> {
         return new SavedRoutes(now.zone(), changed, removed);
     }
 
-    /** Whether most of the applications have changed since they were saved. */
     public synchronized boolean isMostlyUnsaved() {
         return 2 * unsaved.size() > ledger.size();
     }
 
-    /** Keys of all known applications. */
     public synchronized Collection<String> keys() {
         return ledger.keys();
     }
 
-    /** The requests of the applications that scale by them. */
     public Demands demands() {
         return ledger.demands();
     }
 
-    /** How often the routes have changed since the start. */
+    /** The number of route changes since startup. */
     public long changes() {
         return changes;
     }

@@ -15,7 +15,9 @@ import net.statemesh.ingress.rules.CanonicalPath;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** One path of one host and the replicas that answer for it. Immutable but for the turn of the round robin. */
+/**
+ * One path of one host and the replicas that serve it. All event loops share it, and its configuration is immutable.
+ */
 public final class PathRoute {
     private static final int PERCENT = 100;
 
@@ -33,14 +35,14 @@ public final class PathRoute {
     private final @Nullable Rules rules;
     private final String owner;
     private final Branching branching;
-    /** The replicas of each release or backend that has some; empty where all are alike. */
+    /** One route per weighted release or backend; empty if traffic is not split. */
     private final List<PathRoute> shares;
 
     private final @Nullable Weights weights;
-    // a lost update between loops only shifts a turn
+    // Unsynchronized: a lost update only shifts the rotation.
     private int turn;
 
-    /** @param before in the same place: its rules go on where they are the same */
+    /** Reuses the stateful rules of the predecessor {@code before} if they are unchanged. */
     PathRoute(
             ApplicationRoutes owner,
             ApplicationRoutes.PathClaim claim,
@@ -63,7 +65,7 @@ public final class PathRoute {
         if (written == null || (before != null && written.equals(before.handling.rules()))) {
             rules = written == null || before == null ? null : before.rules;
         } else {
-            // without the host: who is refused at the generated one gains nothing by a domain
+            // Omit the host from the key, so that a custom domain shares the generated host's rate limits.
             rules = new Rules(written, project, application, handling.protocol() + " " + claim.port() + claim.path());
         }
         branching = Handling.branchingOf(handling);
@@ -104,7 +106,7 @@ public final class PathRoute {
         return weights == null ? this : shares.get(weights.next());
     }
 
-    /** Whether a request for this path has what else it needs; without one, whether it needs nothing. */
+    /** Whether the request meets the conditions other than the path. A null request matches only if there are none. */
     boolean fits(@Nullable RequestHead request, Map<String, List<String>> query) {
         return handling.branching() == null
                 || (request == null ? match().equals(RequestMatch.ANY) : branching.fits(request, query));
@@ -114,7 +116,7 @@ public final class PathRoute {
         return branching.match();
     }
 
-    /** Whether a redirect or a rewrite leaves nothing of the request's path. */
+    /** Whether a redirect or rewrite replaces the whole path instead of the prefix. */
     public boolean replacesWholePath() {
         return branching.wholePath();
     }
@@ -124,7 +126,7 @@ public final class PathRoute {
         return handling.refused() != null;
     }
 
-    /** Whether some clients are kept out or limited, so that other spellings of the path must not reach the backend. */
+    /** Whether access is restricted or limited, so that other spellings of the path must not reach the backend. */
     boolean isGuarded() {
         return handling.precedence().restricts() || (rules != null && rules.guards());
     }
@@ -177,7 +179,7 @@ public final class PathRoute {
         return branching.timeoutMillis();
     }
 
-    /** Whether a request for {@code bytes[from, to)} (no query) goes here; prefixes match whole path elements. */
+    /** Whether the path {@code bytes[from, to)} matches. Prefixes match whole segments. */
     boolean matches(byte[] bytes, int from, int to) {
         int length = to - from;
         if (claim.exact() ? length != path.length : length < path.length) {
@@ -188,7 +190,7 @@ public final class PathRoute {
                 return false;
             }
         }
-        // `OPTIONS *` has no elements and goes where the root goes
+        // "OPTIONS *" has no segments and matches the root.
         return length == path.length || claim.exact() || bytes[from + path.length] == '/' || path.length == 0;
     }
 
@@ -205,7 +207,7 @@ public final class PathRoute {
                 && claim.equals(otherClaim);
     }
 
-    /** Whether this is the other one, perhaps with other replicas. */
+    /** Whether both are the same route, possibly with different replicas or rules. */
     boolean isPlaceOf(PathRoute other) {
         return project.equals(other.project)
                 && application.equals(other.application)
@@ -250,29 +252,28 @@ public final class PathRoute {
         return claim.exact();
     }
 
-    /** Of what the paths of its requests begin with. */
+    /** The length of the percent-encoded path or prefix in bytes. */
     public int pathLength() {
         return path.length;
     }
 
-    /** Position at which the next search for an endpoint starts. */
+    /** Advances the round robin, and returns the index at which to start searching. */
     public int nextTurn() {
         int now = turn;
         turn = now + 1 & Integer.MAX_VALUE;
         return endpoints.length == 0 ? 0 : now % endpoints.length;
     }
 
-    /** Whether no replicas are wanted. */
     public boolean isStopped() {
         return stopped;
     }
 
-    /** Where its requests are counted; null when nobody needs to. */
+    /** Returns the request counter, or null unless the application scales by requests. */
     public @Nullable Demand demand() {
         return demand;
     }
 
-    /** Whether a request that finds no replica brings one about. */
+    /** Whether a request wakes the application if it has no replica. */
     public boolean wakes() {
         return claim.scaled() != null && claim.scaled().sleeps();
     }
@@ -305,7 +306,7 @@ public final class PathRoute {
         return claim.host();
     }
 
-    /** The path as the application wrote it. */
+    /** The path as configured. */
     public String path() {
         return claim.path();
     }

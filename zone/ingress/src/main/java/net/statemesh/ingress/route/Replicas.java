@@ -18,13 +18,13 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.ReplicaPorts;
 
-/** Reads from a pod whether it may get requests, and where. */
+/** Determines whether and where a pod can receive requests. */
 final class Replicas {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Replicas() {}
 
-    /** Neither ended nor asked to end, and with an address. */
+    /** Whether the pod has an IP address and is neither finished nor terminating. */
     static boolean isAlive(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null
                 && pod.getStatus() != null
@@ -33,14 +33,14 @@ final class Replicas {
                 && !StatusConditions.isFinished(pod);
     }
 
-    /** Ready for new requests: one that is about to be ended only finishes those that it has. */
+    /** Whether the pod is ready and not draining. */
     static boolean isReady(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         boolean draining = annotations != null && annotations.containsKey(Annotations.DRAINING_SINCE);
         return !draining && StatusConditions.isReady(pod);
     }
 
-    /** Where these replicas answer for an entrypoint; those that do not are left out. */
+    /** Returns the pods' endpoints for an entrypoint, omitting pods that do not serve it. */
     static List<Endpoint> endpoints(List<Pod> pods, Entrypoint entrypoint) {
         return pods.stream()
                 .flatMap(pod -> port(pod, entrypoint)
@@ -52,7 +52,7 @@ final class Replicas {
                 .toList();
     }
 
-    /** Where a pod answers for a port of a Service; empty when it has no port of the name that the Service asks for. */
+    /** Returns a pod's endpoint for a Service port, or empty if it lacks the named target port. */
     static Optional<Endpoint> endpoint(Pod pod, ServicePort port) {
         IntOrString target = Objects.requireNonNullElseGet(port.getTargetPort(), () -> new IntOrString(port.getPort()));
         return Optional.ofNullable(target.getIntVal())
@@ -64,7 +64,7 @@ final class Replicas {
                         pod.getStatus().getPodIP(), number, pod.getMetadata().getName()));
     }
 
-    /** Those for TCP, of sidecars too. */
+    /** Returns the named TCP ports, including those of sidecars. */
     static Stream<ContainerPort> namedPorts(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getContainers().stream(),
@@ -74,7 +74,7 @@ final class Replicas {
                         && (port.getProtocol() == null || port.getProtocol().equals("TCP")));
     }
 
-    /** A replica that does not say what it was made for is taken to be made for what is wanted now. */
+    /** A pod without a valid ports annotation is assumed to match the current spec. */
     private static Optional<Integer> port(Pod pod, Entrypoint entrypoint) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         String ports = annotations == null ? null : annotations.get(Annotations.PORTS);

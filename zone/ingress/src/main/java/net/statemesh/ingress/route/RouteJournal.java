@@ -18,7 +18,7 @@ import net.statemesh.machine.AtomicFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes of routes, one line of JSON each, in their order; a line that was cut short by a crash is the last. */
+/** An append-only log of route changes, one JSON object per line. Only the last line can be truncated by a crash. */
 final class RouteJournal {
     private static final Logger LOG = LoggerFactory.getLogger(RouteJournal.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,7 +30,7 @@ final class RouteJournal {
         this.file = file;
     }
 
-    /** Every whole line; a damaged one ends it. */
+    /** Returns the changes up to the first damaged line. */
     List<SavedRoutes> read() throws IOException {
         List<SavedRoutes> changes = new ArrayList<>();
         if (!Files.exists(file)) {
@@ -50,7 +50,7 @@ final class RouteJournal {
                     e.getOriginalMessage());
             cut = true;
         }
-        // nothing may be written behind half a line: the next save is a whole one
+        // Never append after a partial line: force the next save to be a full snapshot.
         sizeBytes = cut ? Long.MAX_VALUE : sizeBytes;
         return changes;
     }
@@ -63,7 +63,7 @@ final class RouteJournal {
         return last.get(0) == '\n';
     }
 
-    /** Writes one line through to the disk. */
+    /** Appends a line and syncs it to disk. */
     void append(SavedRoutes change) throws IOException {
         byte[] json = JSON.writeValueAsBytes(change);
         ByteBuffer line =

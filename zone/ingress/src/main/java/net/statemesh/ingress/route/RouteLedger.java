@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns changes of single applications into the next {@link RouteTable}; the result depends on what the applications want, not on
- * the order in which they were heard of. Used by one thread.
+ * Builds each {@link RouteTable} incrementally, reassembling only the affected hosts. The result does not depend on the
+ * order in which changes arrive. Not thread-safe.
  */
 public final class RouteLedger {
     private final Map<String, ApplicationRoutes> applications = new HashMap<>();
@@ -23,25 +23,21 @@ public final class RouteLedger {
     private final Map<String, Set<ApplicationRoutes>> mirrors = new HashMap<>();
 
     private final BackendIndex backends = new BackendIndex();
-    private final Uses<Endpoint> alive = new Uses<>();
-    private final Uses<String> scaled = new Uses<>();
+    private final ReferenceCounts<Endpoint> alive = new ReferenceCounts<>();
+    private final ReferenceCounts<String> scaled = new ReferenceCounts<>();
     private final Demands demands = new Demands();
     private RouteTable table = RouteTable.EMPTY;
 
-    /**
-     * A new table.
-     *
-     * @param ended endpoints whose replica has ended: their connections are drained
-     */
+    /** A new table, and the endpoints of terminated replicas, whose connections must be drained. */
     public record Change(RouteTable table, List<Endpoint> ended) {}
 
-    /** Takes what an application wants now; null when that is what it wanted before. */
+    /** Sets an application's routes. Returns null if they are unchanged. */
     public @Nullable Change put(ApplicationRoutes routes) {
         ApplicationRoutes old = applications.put(routes.key(), routes);
         return routes.equals(old) ? null : replace(old, routes);
     }
 
-    /** Forgets an application; null when it was not known. */
+    /** Removes an application. Returns null if it was unknown. */
     public @Nullable Change remove(String key) {
         ApplicationRoutes old = applications.remove(key);
         return old == null ? null : replace(old, null);
@@ -84,7 +80,7 @@ public final class RouteLedger {
         }
         assemble(touched);
         scaled.replace(scaled(old), scaled(now)).forEach(demands::forget);
-        // an Ingress may lead to the replicas of an application, or of another Ingress
+        // Endpoints are reference-counted, because applications and Ingresses can share replicas.
         return new Change(
                 table, alive.replace(old == null ? List.of() : old.alive(), now == null ? List.of() : now.alive()));
     }
@@ -134,22 +130,19 @@ public final class RouteLedger {
         return table;
     }
 
-    /** What an application wants; null when it is not known. */
     public @Nullable ApplicationRoutes application(String key) {
         return applications.get(key);
     }
 
-    /** Number of known applications. */
     public int size() {
         return applications.size();
     }
 
-    /** Keys of all known applications. */
     public Set<String> keys() {
         return Set.copyOf(applications.keySet());
     }
 
-    /** What every known application wants, oldest first. */
+    /** Returns all desired routes, oldest first. */
     public Collection<ApplicationRoutes> applications() {
         return applications.values().stream()
                 .sorted(ApplicationRoutes.OLDEST_FIRST)

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the last good routes on disk, so that a restarted router serves while the master is away: a file with all of them, and a
- * journal of what has changed since. Saving costs what has changed, not what there is: the whole is written anew only when the journal
- * has grown as large.
+ * Persists the routes, so that a restarted router can serve while the API server is unavailable. It keeps a snapshot
+ * and a journal of later changes, so a save costs only as much as the change. The snapshot is rewritten when the
+ * journal outgrows it or most routes have changed.
  */
 public final class RouteStore {
     private static final Logger LOG = LoggerFactory.getLogger(RouteStore.class);
@@ -26,14 +26,14 @@ public final class RouteStore {
     private long wholeBytes;
     private boolean wantsWhole;
 
-    /** @param file replaced as a whole; the journal stands beside it */
+    /** {@code file} is the snapshot, and the journal is stored beside it. */
     public RouteStore(Path file, LiveRoutes routes) {
         this.file = file;
         this.journal = new RouteJournal(file.resolveSibling(file.getFileName() + ".journal"));
         this.routes = routes;
     }
 
-    /** Puts the saved routes in use; what is damaged is named in the log and left alone until the next save. */
+    /** Loads the saved routes. A damaged file is logged, and replaced by the next save. */
     public synchronized void restore() {
         if (!Files.exists(file)) {
             wantsWhole = true;
@@ -66,7 +66,7 @@ public final class RouteStore {
         return routes.changes() != savedChanges;
     }
 
-    /** Writes the routes when they have changed since the last time. */
+    /** Writes the routes if they have changed. */
     public synchronized void save() {
         long changes = routes.changes();
         if (changes == savedChanges) {
@@ -75,7 +75,7 @@ public final class RouteStore {
         boolean whole = wantsWhole
                 || routes.isMostlyUnsaved()
                 || journal.sizeBytes() > Math.max(wholeBytes, SMALL_JOURNAL_BYTES);
-        // until it is known to be written, what is in the file may be less than what was taken for it
+        // If this write fails, the taken changes are lost, so the next save must be a snapshot.
         wantsWhole = true;
         try {
             if (whole) {
@@ -90,7 +90,10 @@ public final class RouteStore {
         }
     }
 
-    /** A journal that is left behind by a crash here repeats what the file has, and ends as it does. */
+    /**
+     * Writes the snapshot, then clears the journal. After a crash in between, the old journal is replayed over the
+     * snapshot, which can restore older routes until the next sync.
+     */
     private void saveWhole() throws IOException {
         byte[] bytes = JSON.writeValueAsBytes(routes.saved());
         AtomicFile.write(file, bytes, AtomicFile.OWNER_ONLY);

@@ -9,8 +9,8 @@ import net.statemesh.ingress.http1.Ascii;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts to routes, found by hashing the bytes of a request. Immutable: a change copies one of {@value #SHARDS} small shards and
- * shares the rest, so that it costs the same with ten routes and with forty thousand.
+ * An immutable map from hosts to routes, searched directly with a request's bytes. A change copies one of
+ * {@value #SHARDS} small shards and shares the rest, so it costs about the same with ten routes as with forty thousand.
  */
 public final class RouteTable {
     private static final int SHARDS = 1024;
@@ -33,7 +33,7 @@ public final class RouteTable {
         return shards;
     }
 
-    /** Routes of the host {@code bytes[from, to)} in any case, without port; null when nobody has it. */
+    /** Looks up the host {@code bytes[from, to)}, ignoring case. The range must exclude the port. */
     public @Nullable HostRoutes find(byte[] bytes, int from, int to) {
         int hash = HostRoutes.hash(bytes, from, to);
         for (HostRoutes candidate : shards[hash >>> SHARD_SHIFT]) {
@@ -49,7 +49,7 @@ public final class RouteTable {
         return find(bytes, 0, bytes.length);
     }
 
-    /** Under which the route of one of the zone's UDP ports is kept; no request can name it. */
+    /** Returns the pseudo-host for a UDP port's route, which no request can name. */
     public static String udpHost(int port) {
         return "udp/" + port;
     }
@@ -59,7 +59,7 @@ public final class RouteTable {
         return host == null ? null : host.routes().getFirst();
     }
 
-    /** What stands in the place of a route of before: the same path of the same application; null when it has none any more. */
+    /** Returns this table's version of an earlier route, or null if it was removed. */
     public @Nullable PathRoute current(PathRoute before) {
         HostRoutes host = find(before.host());
         if (host != null) {
@@ -85,7 +85,6 @@ public final class RouteTable {
         return hosts;
     }
 
-    /** This table with some hosts replaced or added, and others without routes taken out. */
     RouteTable with(Collection<HostRoutes> changed, Collection<String> removed) {
         HostRoutes[][] copy = shards.clone();
         int newSize = size;

@@ -25,8 +25,8 @@ import net.statemesh.api.application.ApplicationStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an informer keeps of each object: only the parts that routes are made of, so that tens of thousands fit a small heap. Whoever
- * reads more of an object in this package adds it here.
+ * An informer store that keeps only the fields needed for routing, so that tens of thousands of objects fit a small
+ * heap. Code that reads another field must add it here.
  */
 final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
     private final Map<String, T> items = new ConcurrentHashMap<>();
@@ -44,7 +44,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         return new RoutedParts<>(RoutedParts::reduced);
     }
 
-    /** Those that are no application's: their annotations say nothing to a router. */
+    /** For pods outside applications, whose annotations the router does not need. */
     static RoutedParts<Pod> ofOtherPods() {
         return new RoutedParts<>(whole -> {
             Pod parts = reduced(whole);
@@ -53,7 +53,6 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         });
     }
 
-    /** Conditions and addresses. */
     static RoutedParts<Node> ofNodes() {
         return new RoutedParts<>(whole -> {
             NodeStatus status = new NodeStatus();
@@ -78,7 +77,6 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                 whole -> new Ingress(null, null, reduced(whole.getMetadata()), whole.getSpec(), whole.getStatus()));
     }
 
-    /** Metadata, entrypoints, whether replicas are wanted, id, hosts, ports and canary. */
     static Application reduced(Application whole) {
         Application parts = new Application();
         parts.setMetadata(reduced(whole.getMetadata()));
@@ -114,7 +112,6 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         return parts;
     }
 
-    /** Metadata, node, network, named ports, who decides about its readiness, phase, address and conditions. */
     static Pod reduced(Pod whole) {
         Pod parts = new Pod();
         parts.setMetadata(reduced(whole.getMetadata()));
@@ -141,7 +138,7 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
         return parts;
     }
 
-    /** Who owns and who wrote it says nothing about routes, and is half of what an object weighs. */
+    /** Drops managed fields and owner references, which are half of an object's size. */
     private static ObjectMeta reduced(ObjectMeta metadata) {
         metadata.setManagedFields(List.of());
         metadata.setOwnerReferences(List.of());

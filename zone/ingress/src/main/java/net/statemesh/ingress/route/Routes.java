@@ -6,10 +6,10 @@ import net.statemesh.api.ZoneSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a router serves by at one moment.
+ * An immutable snapshot of the routing state.
  *
- * @param zone null before the zone was ever heard of
- * @param lost replicas whose node is dead: no answer will come from them
+ * @param zone null until the zone settings are known
+ * @param lost the replicas on dead nodes
  */
 public record Routes(RouteTable table, @Nullable ZoneSettings zone, Set<Endpoint> lost) {
     public static final Routes NONE = new Routes(RouteTable.EMPTY, null, Set.of());

@@ -6,10 +6,9 @@ import net.statemesh.api.ZoneSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes as they stand on disk: all of them, or what has changed.
+ * The stored form of a route snapshot or a journal entry.
  *
- * @param applications what these want now
- * @param removed keys of applications that are no more
+ * @param removed the keys of deleted applications
  */
 public record SavedRoutes(@Nullable ZoneSettings zone, List<ApplicationRoutes> applications, List<String> removed) {
     public SavedRoutes {

@@ -8,13 +8,13 @@ import net.statemesh.api.application.Autoscaling;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application whose replicas follow its requests.
+ * An application that scales by requests.
  *
  * @param application {@code project/name}
- * @param sleeps whether it may have no replica: then requests wait for one
+ * @param sleeps whether it can scale to zero, in which case requests are held
  */
 public record Scaled(String application, boolean sleeps) {
-    /** Null for one whose requests nobody needs to count. */
+    /** Returns null unless the application scales by requests. */
     static @Nullable Scaled of(@Nullable Application application) {
         ApplicationSpec spec = application == null ? null : application.getSpec();
         Autoscaling autoscaling = spec == null || spec.stopped() ? null : spec.autoscaling();

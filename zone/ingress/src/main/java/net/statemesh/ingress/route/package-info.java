@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which replica answers for which host and path: computed purely from applications and pods, kept on disk, swapped at once. */
+/**
+ * Maps hosts and paths to replicas. Routes are computed from Kubernetes objects, persisted, and replaced atomically.
+ * Start with {@code KubernetesRoutes}.
+ */
 @NullMarked
 package net.statemesh.ingress.route;
 

@@ -10,7 +10,10 @@ import javax.net.ssl.X509TrustManager;
 import net.statemesh.api.validation.RuleValidation;
 import net.statemesh.identity.Trust;
 
-/** Whose certificates let clients in. TLS has only shown that the client has the key: one name may have routes of several authorities. */
+/**
+ * The CAs that a route trusts for client certificates. The TLS handshake only proves possession of the key, because
+ * routes of one host may trust different CAs.
+ */
 public final class ClientAuthority {
     private final X509TrustManager trust;
 
@@ -18,7 +21,10 @@ public final class ClientAuthority {
         trust = Trust.in(RuleValidation.authorities(pem));
     }
 
-    /** The client's subject (RFC 2253) in ASCII; empty for a chain that is not this authority's, not in force or not for clients. */
+    /**
+     * Returns the client's subject (RFC 2253) in ASCII, or empty unless the chain is trusted, unexpired and valid for
+     * clients.
+     */
     public Optional<String> subjectOf(List<X509Certificate> chain) {
         if (chain.isEmpty()) {
             return Optional.empty();

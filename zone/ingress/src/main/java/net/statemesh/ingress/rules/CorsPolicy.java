@@ -10,11 +10,11 @@ import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.http1.Fields;
 import net.statemesh.machine.DnsNames;
 
-/** The headers of CORS, as the Fetch standard has them. */
+/** Builds CORS response headers according to the Fetch standard. */
 public final class CorsPolicy {
     private static final int MAX_ORIGIN_CHARS = 300;
     private static final int MAX_EXPOSED_NAME_CHARS = 48;
-    /** Chromium keeps no answer for longer. */
+    /** Chromium caches a preflight response no longer than this. */
     private static final int MAX_AGE_SECONDS = 7200;
 
     private final Cors cors;
@@ -45,7 +45,10 @@ public final class CorsPolicy {
                 : "";
     }
 
-    /** For every answer. A cache must not give one origin's to another, so that is said to those without one too. */
+    /**
+     * Returns the headers for every response. Disallowed origins get {@code Vary} too, so that caches keep origins
+     * apart.
+     */
     public String lines(String origin) {
         if (isForAll) {
             return "Access-Control-Allow-Origin: *\r\n" + common;
@@ -55,7 +58,7 @@ public final class CorsPolicy {
                 : "Vary: Origin\r\n";
     }
 
-    /** What the answer to a preflight request has beside {@link #lines}; the browser draws the conclusion. */
+    /** Returns the headers that a preflight response adds to {@link #lines}. The browser enforces them. */
     public String preflightLines(String method, String headers) {
         return line("Access-Control-Allow-Methods", allowed(cors.methods(), method))
                 + line("Access-Control-Allow-Headers", allowed(cors.headers(), headers))

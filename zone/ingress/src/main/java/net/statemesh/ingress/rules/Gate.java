@@ -11,9 +11,9 @@ import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.limit.Rate;
 import org.jspecify.annotations.Nullable;
 
-/** Who is let into a route, and how much: the rules that hold for every protocol. Whoever is not, is counted among the {@link Refusals}. */
+/** Enforces a route's address list and rate limits, for every protocol. Rejections are counted in {@link Meter#refusals}. */
 public final class Gate {
-    /** In place of a time to wait. */
+    /** The wait time for a client that is never admitted. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final int BURST_SECONDS = 10;
@@ -25,10 +25,10 @@ public final class Gate {
     private final String counted;
     private final List<AddressRange> allowed;
     private final boolean countsOnly;
-    private final @Nullable Rate ofOne;
-    private final @Nullable Rate ofAll;
-    private final @Nullable Rate ofBytes;
-    private final String limitOfOne;
+    private final @Nullable Rate perClientRate;
+    private final @Nullable Rate totalRate;
+    private final @Nullable Rate byteRate;
+    private final String perClientField;
     private volatile long subject;
 
     Gate(RouteRules rules, String project, String application, String place) {
@@ -38,13 +38,13 @@ public final class Gate {
         counted = project + "/" + application + (Boolean.TRUE.equals(limits.shared()) ? "" : " " + place);
         allowed = AddressRange.of(rules.allowFrom());
         countsOnly = Boolean.TRUE.equals(limits.countOnly());
-        ofOne = ofOne(limits);
-        ofAll = limits.totalPerSecond() == null ? null : new Rate(limits.totalPerSecond(), limits.totalPerSecond());
-        ofBytes = limits.bytesPerSecond() == null ? null : new Rate(limits.bytesPerSecond(), limits.bytesPerSecond());
-        limitOfOne = limits.perSecond() == null ? "limits.perMinute" : "limits.perSecond";
+        perClientRate = perClientRate(limits);
+        totalRate = limits.totalPerSecond() == null ? null : new Rate(limits.totalPerSecond(), limits.totalPerSecond());
+        byteRate = limits.bytesPerSecond() == null ? null : new Rate(limits.bytesPerSecond(), limits.bytesPerSecond());
+        perClientField = limits.perSecond() == null ? "limits.perMinute" : "limits.perSecond";
     }
 
-    private static @Nullable Rate ofOne(TrafficLimits limits) {
+    private static @Nullable Rate perClientRate(TrafficLimits limits) {
         if (limits.perSecond() != null) {
             return new Rate(
                     limits.perSecond(), Objects.requireNonNullElse(limits.burst(), limits.perSecond() * BURST_SECONDS));
@@ -56,23 +56,26 @@ public final class Gate {
                         Objects.requireNonNullElse(limits.burst(), limits.perMinute()));
     }
 
-    /** Counts a request, connection or datagram: 0 lets it in; else the nanoseconds until one would be, or {@link #NEVER}. */
+    /**
+     * Counts a request, connection or datagram. Returns 0 to admit it, or else the nanoseconds to wait or
+     * {@link #NEVER}.
+     */
     public long admit(Meter meter, InetAddress client) {
         if (!allowed.isEmpty() && !AddressRange.anyHas(allowed, client)) {
             refused(meter, client, "not in allowFrom");
             return NEVER;
         }
-        long wait = ofOne == null ? 0 : meter.buckets().take(subject(meter), client, ofOne);
+        long wait = perClientRate == null ? 0 : meter.buckets().take(subject(meter), client, perClientRate);
         if (wait > 0) {
-            return over(meter, client, limitOfOne, wait);
+            return over(meter, client, perClientField, wait);
         }
-        wait = ofAll == null ? 0 : meter.buckets().take(subject(meter), ofAll);
+        wait = totalRate == null ? 0 : meter.buckets().take(subject(meter), totalRate);
         return wait > 0 ? over(meter, client, "limits.totalPerSecond", wait) : 0;
     }
 
-    /** Counts bytes that are sent to a client: the nanoseconds until more may be. */
+    /** Counts bytes sent to a client, and returns the nanoseconds until more may be sent. */
     public long sent(Meter meter, InetAddress client, int bytes) {
-        long wait = ofBytes == null ? 0 : meter.buckets().charge(subject(meter) - 1, ofBytes, bytes);
+        long wait = byteRate == null ? 0 : meter.buckets().charge(subject(meter) - 1, byteRate, bytes);
         return wait > 0 ? over(meter, client, "limits.bytesPerSecond", wait) : 0;
     }
 

@@ -17,11 +17,11 @@ import net.statemesh.ingress.http1.MessageHead;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** Compresses one body (RFC 1952), piece by piece. */
+/** Compresses one body as a stream (RFC 1952). */
 public final class Gzip {
     private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     private static final int PIECE_BYTES = 4 << 10;
-    /** Less fits a packet either way. */
+    /** A smaller body fits one packet anyway. */
     private static final int MIN_BODY_BYTES = 1 << 10;
 
     private static final Pattern TEXT = Pattern.compile(
@@ -43,14 +43,14 @@ public final class Gzip {
         out = allocator.directBuffer(PIECE_BYTES).writeBytes(HEADER);
     }
 
-    /** The compressors of one event loop; each takes a quarter of a mebibyte. */
+    /** The compressors of one event loop. Each uses 256 KiB. */
     public static final class Pool {
         private static final int MAX_COMPRESSORS = 32;
 
         private final Deque<Deflater> free = new ArrayDeque<>();
         private int made;
 
-        /** Null when all are at work: then the body goes as it is. */
+        /** Returns null if all are in use, in which case the body is sent uncompressed. */
         public @Nullable Gzip take(ByteBufAllocator allocator) {
             if (free.isEmpty() && made < MAX_COMPRESSORS) {
                 made++;
@@ -64,15 +64,15 @@ public final class Gzip {
         return ACCEPTED.matcher(request.value("accept-encoding")).find();
     }
 
-    public static boolean suits(ResponseHead answer) {
-        return (answer.contentLength() == MessageHead.NO_LENGTH || answer.contentLength() >= MIN_BODY_BYTES)
-                && answer.status() != HttpURLConnection.HTTP_PARTIAL
-                && TEXT.matcher(answer.value("content-type")).matches()
-                && answer.value("content-encoding").isEmpty()
-                && !answer.value("cache-control").contains("no-transform");
+    public static boolean suits(ResponseHead response) {
+        return (response.contentLength() == MessageHead.NO_LENGTH || response.contentLength() >= MIN_BODY_BYTES)
+                && response.status() != HttpURLConnection.HTTP_PARTIAL
+                && TEXT.matcher(response.value("content-type")).matches()
+                && response.value("content-encoding").isEmpty()
+                && !response.value("cache-control").contains("no-transform");
     }
 
-    /** Takes over the buffer. */
+    /** Takes ownership of the buffer. */
     public void write(ByteBuf data) {
         for (ByteBuffer piece : data.nioBuffers()) {
             checksum.update(piece.duplicate());
@@ -82,20 +82,20 @@ public final class Gzip {
         data.release();
     }
 
-    /** All that was written so far, so that the client can read it. */
+    /** Returns the output so far, in a form that the client can decompress. */
     public ByteBuf flush() {
         deflate(Deflater.SYNC_FLUSH);
         return taken();
     }
 
-    /** The rest; {@link #close} follows. */
+    /** Returns the remaining output. {@link #close} must follow. */
     public ByteBuf finish() {
         deflater.finish();
         deflate(Deflater.NO_FLUSH);
         return taken().writeIntLE((int) checksum.getValue()).writeIntLE((int) deflater.getBytesRead());
     }
 
-    /** Until it has taken all input, and leaves room in the output. */
+    /** Runs until all input is consumed and no output is pending. */
     private void deflate(int mode) {
         ByteBuf to = out == null ? allocator.directBuffer(PIECE_BYTES) : out;
         out = to;

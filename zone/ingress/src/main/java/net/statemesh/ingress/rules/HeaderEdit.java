@@ -12,7 +12,7 @@ import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.Fields;
 import org.jspecify.annotations.Nullable;
 
-/** Which lines of a head are left out, and which are added. */
+/** The headers that a rule removes and adds. */
 public final class HeaderEdit {
     private final List<byte[]> dropped;
     private final String lines;
@@ -29,7 +29,7 @@ public final class HeaderEdit {
                 .collect(Collectors.joining());
     }
 
-    /** Also under a name with {@code _} for {@code -}, which many servers take for the same. */
+    /** Also matches {@code _} in place of {@code -}, which many servers treat alike. */
     public boolean drops(Fields head, int field) {
         for (byte[] name : dropped) {
             if (head.isNamed(field, name)) {
@@ -43,7 +43,7 @@ public final class HeaderEdit {
         return setsHost;
     }
 
-    /** Each with its end. */
+    /** Returns the lines to add, each terminated by CR LF. */
     public String lines() {
         return lines;
     }

@@ -15,24 +15,25 @@ import java.util.concurrent.RejectedExecutionException;
 import net.statemesh.ingress.http1.Ascii;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/** Basic authentication (RFC 7617). bcrypt is slow on purpose, so it runs away from the event loops, once for each password, and for few at a time. */
+/**
+ * Basic authentication (RFC 7617). bcrypt is deliberately slow, so checks run off the event loops with limited
+ * concurrency, and a correct password is cached.
+ */
 public final class Passwords {
-    /** Of one route: guesses for one application cannot hold up the visitors of another for long. */
+    /** Per route, so that password guessing on one application cannot stall others for long. */
     private static final int MAX_UNDER_WAY = 4;
 
     private static final String SCHEME = "Basic ";
     private static final int MAX_HEADER_CHARS = 512;
 
-    /** What came of a header. */
     public enum Verdict {
         RIGHT,
         WRONG,
         BUSY
     }
 
-    /** What a client has sent. */
     public record Login(String user, String password) {
-        /** Empty for any other value of {@code Authorization}. */
+        /** Parses an {@code Authorization} value. Returns empty unless it is well-formed Basic credentials. */
         public static Optional<Login> of(String header) {
             if (header.length() > MAX_HEADER_CHARS || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
                 return Optional.empty();
@@ -65,7 +66,7 @@ public final class Passwords {
         return hashes.containsKey(user);
     }
 
-    /** Done at once for the password that was right last time. */
+    /** Completes immediately for the user's cached password. */
     public CompletableFuture<Verdict> check(Login login, Executor slowWork) {
         byte[] password = Ascii.bytes(login.password());
         if (MessageDigest.isEqual(password, proven.get(login.user()))) {

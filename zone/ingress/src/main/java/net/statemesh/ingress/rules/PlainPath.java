@@ -6,11 +6,14 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
-/** A path as the most lenient of servers would read it. */
+/** Normalizes a path as the most lenient server would. */
 public final class PlainPath {
     private PlainPath() {}
 
-    /** Escapes undone, {@code \} as {@code /}, without fragment, parameters, empty elements, {@code .} and {@code ..}. */
+    /**
+     * Decodes escapes, treats {@code \} as {@code /}, resolves dot segments, and drops the fragment, parameters and
+     * empty segments.
+     */
     public static String of(String path) {
         int fragment = path.indexOf('#');
         String decoded =
@@ -27,7 +30,7 @@ public final class PlainPath {
         return "/" + String.join("/", elements) + (decoded.endsWith("/") && !elements.isEmpty() ? "/" : "");
     }
 
-    /** Whether nobody could read {@code bytes[from, to)} in another way. */
+    /** Whether {@code bytes[from, to)} is free of syntax that servers normalize. */
     public static boolean isPlain(byte[] bytes, int from, int to) {
         for (int at = from; at < to; at++) {
             byte each = bytes[at];
@@ -45,7 +48,7 @@ public final class PlainPath {
         return true;
     }
 
-    /** Whether it has {@code ..} as an element, however that is written. */
+    /** Whether the path has a {@code ..} segment in any spelling. */
     public static boolean climbs(String path) {
         return Stream.of(decoded(path).split("[/\\\\]", -1))
                 .anyMatch(element -> element.split("[;#]", 2)[0].equals(".."));

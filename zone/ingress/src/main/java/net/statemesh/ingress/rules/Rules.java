@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link RouteRules} of one route. They outlive its replicas, and with them what they remember. */
+/** The compiled {@link RouteRules} of one route. They survive replica changes, along with their cached state. */
 public final class Rules {
     private final RouteRules written;
     private final Gate gate;
@@ -18,11 +18,7 @@ public final class Rules {
     private final @Nullable Passwords passwords;
     private final @Nullable ClientAuthority authority;
 
-    /**
-     * Of rules that were checked.
-     *
-     * @param place tells the route from the application's others
-     */
+    /** Compiles validated rules. {@code place} distinguishes the route from the application's others. */
     public Rules(RouteRules written, String project, String application, String place) {
         this.written = written;
         gate = new Gate(written, project, application, place);
@@ -61,7 +57,7 @@ public final class Rules {
         return authority;
     }
 
-    /** Whether somebody is kept out, who might try another spelling of the path. */
+    /** Whether the rules restrict access, which a client might evade with another spelling of the path. */
     public boolean guards() {
         return passwords != null
                 || authority != null
@@ -70,7 +66,7 @@ public final class Rules {
                 || Boolean.TRUE.equals(written.maintenance());
     }
 
-    /** The owner's page for an error, if there is one. */
+    /** Returns the custom error page for a status, or null. */
     public @Nullable String page(int status) {
         Map<String, String> pages = written.pages();
         if (pages.isEmpty() || status < HttpURLConnection.HTTP_BAD_REQUEST) {

@@ -19,13 +19,16 @@ import net.statemesh.identity.Usage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Certificates on disk, one pair of files per host; made when missing, damaged, of another CA or about to expire. */
+/**
+ * Stores certificates on disk, one file pair per host. It issues a new one if the stored one is missing, damaged, from
+ * another CA or about to expire.
+ */
 public final class HostCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);
     private static final Duration VALIDITY = Duration.ofDays(90);
     private static final String CERTIFICATE = ".crt";
     private static final String KEY = ".key";
-    /** The names stand in the alternative names: this is for people who look at the certificate. */
+    /** Only informational, because clients check the subject alternative names. */
     private static final Subject SUBJECT = new Subject("StateMesh ingress", "StateMesh");
 
     private final CertificateAuthority authority;
@@ -41,9 +44,9 @@ public final class HostCertificates {
     }
 
     /**
-     * A certificate for these names, kept under the first.
+     * Returns a certificate for these names, stored under the first.
      *
-     * @param names lower case DNS names; the first may start with {@code *.}
+     * @param names lower-case DNS names; the first may start with {@code *.}
      */
     public synchronized Identity get(List<String> names) {
         String base = names.getFirst().replace("*", "_");

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What public authorities have issued, and what proves names to them. Certificates are kept on disk, for a start while the API is away. */
+/**
+ * Certificates from ACME CAs and their challenge data, read from Secrets. Certificates are also cached on disk, for a
+ * start while the API server is unavailable.
+ */
 public final class IssuedCertificates implements ResourceEventHandler<Secret> {
     private static final Logger LOG = LoggerFactory.getLogger(IssuedCertificates.class);
     private static final String PEM = ".pem";
@@ -71,7 +74,7 @@ public final class IssuedCertificates implements ResourceEventHandler<Secret> {
         return dnsProofs.getOrDefault(domain, "").lines().toList();
     }
 
-    /** Empty where the zone orders no certificate for the domain. */
+    /** Returns the ACME account thumbprint, or an empty string if the zone orders no certificate for the domain. */
     public String thumbprint(String domain) {
         return thumbprints.getOrDefault(domain, "");
     }
@@ -104,7 +107,7 @@ public final class IssuedCertificates implements ResourceEventHandler<Secret> {
         forget(secret.getMetadata().getName());
     }
 
-    /** Forgets what was deleted while the router did not run. */
+    /** Removes certificates that were deleted while the router was down. */
     public void keepOnly(Predicate<String> exists) {
         identities.keySet().stream().filter(exists.negate()).forEach(this::forget);
     }

@@ -29,16 +29,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS context for a server name. All names directly below the zone, names without a route, and no name at all get the zone's
- * wildcard certificate: tens of thousands of generated names cost one key, and a name that a client makes up costs none. What a public authority has
- * issued comes first; else the zone's own makes one, away from the event loops.
+ * Selects the TLS context for a server name. Names directly below the zone, names without a route, and a missing name
+ * get the zone's wildcard certificate, so generated names share one key and invented names cost none. A certificate
+ * from an ACME CA is preferred. Otherwise the zone's public CA issues one, off the event loops.
  */
 public final class SniContexts implements AsyncMapping<String, SslContext> {
     private static final Logger LOG = LoggerFactory.getLogger(SniContexts.class);
     /** Served until the zone is known; no client accepts it. */
     private static final String NO_ZONE = "zone-not-known-yet.invalid";
 
-    /** What a context is for. */
     public enum Use {
         HTTP,
         HTTP_WITH_CLIENT_CERTIFICATES,
@@ -55,13 +54,13 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
     }
 
     private record Key(List<String> names, Use use) {
-        /** Under which an authority's certificate is kept. */
+        /** The name under which an ACME certificate is stored. */
         String domain() {
             return names.getLast();
         }
     }
 
-    /** @param issued whether the identity is a public authority's */
+    /** A cached context. {@code issued} is true if its certificate comes from an ACME CA. */
     private record HostContext(SslContext context, Identity identity, boolean issued) {}
 
     private final HostCertificates certificates;
@@ -73,7 +72,6 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
     private final Map<Key, HostContext> entries;
     private final Map<Key, CompletableFuture<HostContext>> underWay = new ConcurrentHashMap<>();
 
-    /** With the zone's own authority alone. */
     public SniContexts(
             HostCertificates certificates,
             Supplier<Routes> routes,
@@ -84,7 +82,10 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         this(certificates, _ -> null, routes, provider, executor, maxContexts, clock);
     }
 
-    /** {@code issued} goes by domain, the zone's for its wildcard; {@code executor} is bounded, and for work that takes milliseconds. */
+    /**
+     * {@code issued} looks up ACME certificates by domain, with the wildcard under the zone's. {@code executor} must be
+     * bounded, and runs tasks of a few milliseconds.
+     */
     public SniContexts(
             HostCertificates certificates,
             Function<String, @Nullable Identity> issued,
@@ -121,14 +122,20 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         return promise;
     }
 
-    /** QUIC cannot wait for a context, so it is made here; the certificate is there from the connection that has announced HTTP/3. */
+    /**
+     * Builds the context synchronously, because QUIC cannot wait. The connection that advertised HTTP/3 has already
+     * obtained the certificate.
+     */
     public QuicSslContext forQuic(@Nullable String serverName) {
         Key key = new Key(names(serverName), Use.QUIC);
         HostContext entry = entries.get(key);
         return (QuicSslContext) (entry != null && isCurrent(key, entry) ? entry : make(key)).context;
     }
 
-    /** One that is to be replaced serves meanwhile, unless it has run out or an authority's has come in place of the zone's. */
+    /**
+     * Serves an outdated context during renewal, unless it has expired or an ACME certificate now replaces the zone's
+     * own.
+     */
     private CompletableFuture<HostContext> find(Key key) {
         HostContext entry = entries.get(key);
         if (entry != null && isCurrent(key, entry)) {
@@ -156,7 +163,7 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         }
     }
 
-    /** Names of the certificate for what a client asked for. */
+    /** Returns the certificate's names for the requested server name. */
     private List<String> names(@Nullable String serverName) {
         Routes now = routes.get();
         ZoneSettings zone = now.zone();
@@ -167,7 +174,7 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         return zone == null ? List.of(NO_ZONE) : List.of("*." + Hostnames.suffix(zone), Hostnames.suffix(zone));
     }
 
-    /** A wildcard stands for one label (RFC 9525, 6.3). */
+    /** A wildcard covers exactly one label (RFC 9525, 6.3). */
     private static boolean isUnderWildcard(String host, @Nullable ZoneSettings zone) {
         return zone != null
                 && Hostnames.isInZone(host, zone)

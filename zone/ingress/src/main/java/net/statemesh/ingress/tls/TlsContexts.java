@@ -17,9 +17,9 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import net.statemesh.identity.Identity;
 
-/** How the router speaks TLS. */
+/** Builds the server-side TLS contexts. */
 final class TlsContexts {
-    /** PostgreSQL 17 insists on it where it begins with TLS; other clients of TCP get no protocol, whatever they offer. */
+    /** PostgreSQL 17 requires this ALPN protocol for direct TLS. Other TCP clients get none. */
     private static final String POSTGRES = "postgresql";
 
     private TlsContexts() {}
@@ -45,7 +45,7 @@ final class TlsContexts {
                                 ? List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1)
                                 : List.of(POSTGRES)));
         if (use == SniContexts.Use.of(isHttp, true)) {
-            // the chain is judged by each route's own authority, and a client without one is told what it lacks
+            // Each route verifies the chain against its own CAs, and an HTTP client without one gets an error page.
             builder.clientAuth(ClientAuth.OPTIONAL).trustManager(InsecureTrustManagerFactory.INSTANCE);
             // BoringSSL accepts neither Ed25519 nor P-521 signatures by default, and Netty cannot change that list
             builder.sslProvider(SslProvider.JDK);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers that other proxies pass on are read as they are meant. */
-class LooseAnswerTest {
+class LooseResponseTest {
     /** In the table {@code ~} is CR LF, {@code !} a bare LF, {@code ^} a bare CR. */
     @ParameterizedTest
     @CsvSource(

@@ -16,37 +16,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps clients out of a listening socket that is about to close. The kernel resets what waits in its queue by then: a client that was let
- * in, and has sent its request. So the socket first drops what asks for a connection (a client asks again a second later, and is refused),
- * and is closed when those who were on their way are in. Newer kernels let only privileged processes filter; there, those who wait are let
- * in, and whoever comes in the moment until the socket is closed is reset.
+ * Drains the accept queue of a listening socket that is about to close.
+ *
+ * <p>Closing resets all queued connections, whose clients may already have sent a request. A socket filter therefore
+ * drops SYN packets first, and the socket closes after pending connections are accepted. A dropped client retries a
+ * second later and is refused. Newer kernels allow the filter only for privileged processes. Without it, a client that
+ * connects just before the close is reset.
  */
-final class NewConnections {
+final class AcceptQueueDrain {
     private static final int SOL_SOCKET = 1;
     private static final int SO_ATTACH_FILTER = 26;
     /** {@code struct sock_fprog}: a count, and a pointer to the instructions (linux/filter.h). */
     private static final int PROGRAM_BYTES = 16;
-    /** Classic BPF over the TCP header: drop where the flag SYN is set, else take it whole. */
+    /** A classic BPF program over the TCP header that drops SYN segments. */
     private static final long[] DROP_SYN = {
-        instruction(0x30, 0, 0, 13), // load the byte with the flags
+        instruction(0x30, 0, 0, 13), // load the flags
         instruction(0x45, 0, 1, 0x02), // SYN?
         instruction(0x06, 0, 0, 0), // drop
-        instruction(0x06, 0, 0, 0xFFFF_FFFFL) // take
+        instruction(0x06, 0, 0, 0xFFFF_FFFFL) // accept
     };
 
     private static final long UNDER_WAY_MILLIS = 100;
     private static final int TURNS = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(NewConnections.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AcceptQueueDrain.class);
 
-    private NewConnections() {}
+    private AcceptQueueDrain() {}
 
-    /** {@code struct sock_filter}, little-endian as all machines that have the native library. */
+    /** Encodes a {@code struct sock_filter}. All platforms with the native library are little-endian. */
     private static long instruction(int code, int whenTrue, int whenFalse, long operand) {
         return code | (long) whenTrue << 16 | (long) whenFalse << 24 | operand << 32;
     }
 
-    /** Returns when the queues are empty; does nothing without the native library. */
+    /** Blocks until the accept queues are drained. Does nothing without epoll. */
     static void hold(List<Channel> listeners) {
         List<Channel> held = listeners.stream()
                 .filter(EpollServerSocketChannel.class::isInstance)
@@ -55,14 +57,14 @@ final class NewConnections {
             return;
         }
         try {
-            held.forEach(NewConnections::dropSyn);
+            held.forEach(AcceptQueueDrain::dropSyn);
             TimeUnit.MILLISECONDS.sleep(UNDER_WAY_MILLIS);
         } catch (ChannelException e) {
             LOG.debug("event=no-filter cause=\"{}\"", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (int turn = 0; turn < TURNS; turn++) { // in each of which a loop accepts what is there
+        for (int turn = 0; turn < TURNS; turn++) { // each loop iteration accepts queued connections
             held.forEach(listener -> listener.eventLoop().submit(() -> {}).awaitUninterruptibly());
         }
     }

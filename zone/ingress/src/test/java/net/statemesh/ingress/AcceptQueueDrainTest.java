@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class NewConnectionsTest {
+class AcceptQueueDrainTest {
     private static final int GREETING = 42;
 
     /** Says something to everybody who is let in. */
@@ -61,7 +61,7 @@ class NewConnectionsTest {
             });
             client.connect(address);
             Thread closing = Thread.ofPlatform().start(() -> {
-                NewConnections.hold(List.of(listener));
+                AcceptQueueDrain.hold(List.of(listener));
                 listener.close().awaitUninterruptibly();
             });
             await().until(() -> closing.getState() == Thread.State.WAITING);

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts how many routes name a thing, so that it is given up with the last of them. */
-final class Uses<T> {
+/** Reference counts for values that several routes share. */
+final class ReferenceCounts<T> {
     private final Map<T, Integer> counts = new HashMap<>();
 
-    /** One route names other things now; gives those that nobody names any more. */
+    /** Replaces one route's references, and returns the values that are no longer referenced. */
     List<T> replace(Collection<T> before, Collection<T> now) {
         now.forEach(thing -> counts.merge(thing, 1, Integer::sum));
         List<T> unused = new ArrayList<>();

@@ -13,30 +13,31 @@ import net.statemesh.ingress.http1.RequestHead;
 import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
-/** Writes answers to a client of HTTP/1: head and the start of the body in one buffer, so that a small answer is one system call. */
-final class Http1Answer {
+/**
+ * Writes responses to an HTTP/1 client. The headers and the start of the body share a buffer, so a small response takes
+ * one system call.
+ */
+final class Http1ResponseWriter {
     private static final int MAX_JOINED_BYTES = 16 << 10;
     private static final int NO_CONTENT_STATUS = 204;
     private static final byte[] CONTINUE = Ascii.bytes("HTTP/1.1 100 Continue\r\n\r\n");
 
     private final RouterLoop loop;
-    private final Swept channel;
+    private final SweptHandler channel;
     private @Nullable ByteBuf out;
     private boolean http10;
     private boolean persistent;
     private boolean headRequest;
     private boolean started;
     private boolean dirty;
-    /** Whether the router makes the chunks, because the replica only says by closing where its answer ends. */
+    /** Whether the router adds chunked framing, because the replica delimits the body by closing. */
     private boolean chunking;
 
-    /** @param front the handler through which answers are written */
-    Http1Answer(RouterLoop loop, Swept front) {
+    Http1ResponseWriter(RouterLoop loop, SweptHandler front) {
         this.loop = loop;
         this.channel = front;
     }
 
-    /** What the request says about its answer. */
     void begin(RequestHead request) {
         http10 = request.isHttp10();
         persistent = request.isPersistent();
@@ -45,7 +46,7 @@ final class Http1Answer {
         chunking = false;
     }
 
-    /** The request could not be read: its answer is the last. */
+    /** Begins the response to an unparsable request, after which the connection closes. */
     void beginUnread() {
         http10 = false;
         persistent = false;
@@ -53,7 +54,6 @@ final class Http1Answer {
         started = false;
     }
 
-    /** Nothing more will be read from this client after the answer. */
     void closeAfterwards() {
         persistent = false;
     }
@@ -62,12 +62,10 @@ final class Http1Answer {
         return started;
     }
 
-    /** HTTP/1.0 knows no chunks. */
     boolean takesChunks() {
         return !http10;
     }
 
-    /** The client may send the body that it holds back. */
     void sayContinue() {
         write(Unpooled.wrappedBuffer(CONTINUE));
         flush();
@@ -107,7 +105,7 @@ final class Http1Answer {
         }
         int room = Math.min(bytesAtHand, MAX_JOINED_BYTES);
         flushBuffer();
-        // an answer that never has a body must not speak of chunks (RFC 9112, 6.1): some clients wait for them
+        // A 204 must not declare chunked encoding (RFC 9112, 6.1), or some clients wait for chunks.
         boolean keeps = takesChunks() && head.status() != NO_CONTENT_STATUS;
         ForwardedHead.Chunks chunks =
                 chunking ? ForwardedHead.Chunks.MADE : keeps ? ForwardedHead.Chunks.KEPT : ForwardedHead.Chunks.NONE;
@@ -155,7 +153,7 @@ final class Http1Answer {
         }
     }
 
-    /** Sends what is left; returns whether the connection ends with this answer. */
+    /** Flushes the response, and returns whether the connection must close. */
     boolean end() {
         if (chunking) {
             chunking = false;
@@ -170,8 +168,8 @@ final class Http1Answer {
         return headRequest;
     }
 
-    /** Tells the client that nothing more comes, once everything is out; the connection stays readable. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure ends in channelInactive
+    /** Half-closes the connection after all pending writes. */
+    @SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failure
     void shutdownOutput() {
         flush();
         ChannelHandlerContext context = channel.context();
@@ -180,7 +178,6 @@ final class Http1Answer {
         if (tls != null) {
             tls.closeOutbound(sent);
         } else if (context.channel() instanceof DuplexChannel plain) {
-            // behind everything written so far
             sent.addListener(done -> plain.shutdownOutput());
             context.writeAndFlush(Unpooled.EMPTY_BUFFER, sent);
         }

@@ -8,30 +8,30 @@ import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.http1.Ascii;
 import net.statemesh.ingress.http1.ResponseHead;
 
-/** Makes other heads of those of answers, for one event loop; each is valid until the next is made. */
-final class AnswerEdits {
-    /** What rules and the router add. */
-    private static final int ROOM_BYTES = 4 * RuleValidation.MAX_HEADER_CHARS;
+/** Builds modified response heads for one event loop. Each result is valid until the next call. */
+final class ResponseEdits {
+    /** Space for headers added by rules and the router. */
+    private static final int EXTRA_BYTES = 4 * RuleValidation.MAX_HEADER_CHARS;
 
-    private static final int ROOM_FIELDS = 2 * RouteRules.MAX_ITEMS;
+    private static final int EXTRA_FIELDS = 2 * RouteRules.MAX_ITEMS;
 
     private final ResponseHead edited;
     private final int sizeBytes;
     private byte[] spare = new byte[0];
     private byte[] last = new byte[0];
 
-    AnswerEdits(Limits limits) {
-        edited = new ResponseHead(limits.maxHeaders() + ROOM_FIELDS);
-        sizeBytes = 2 * limits.maxHeadBytes() + ROOM_BYTES;
+    ResponseEdits(Limits limits) {
+        edited = new ResponseHead(limits.maxHeaders() + EXTRA_FIELDS);
+        sizeBytes = 2 * limits.maxHeadBytes() + EXTRA_BYTES;
     }
 
     int maxBytes() {
         return sizeBytes;
     }
 
-    /** Without some lines, and with others, each of which has its end. */
+    /** Removes the headers that match {@code drops} and appends {@code lines}, each terminated by CR LF. */
     ResponseHead edit(ResponseHead head, IntPredicate drops, String lines) {
-        // the head may be the last one made here
+        // Alternate buffers, because the input may be the previous result.
         byte[] out = spare.length == 0 ? new byte[sizeBytes] : spare;
         spare = last;
         last = out;

@@ -11,26 +11,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The head of an answer whose form is not strict but whose meaning is clear, written down strictly, as other proxies do: lines that end
- * in LF alone or are folded, spaces before a colon, control characters in a value, the same length twice, a length beside chunks.
- * Requests get no such favour: they are what others smuggle with.
+ * Normalizes response headers with loose syntax but a clear meaning, as other proxies do: bare LF, folded lines, spaces
+ * before a colon, control characters in a value, a repeated identical length, or a length with chunked encoding.
+ * Requests are never normalized, because that enables smuggling.
  *
- * @param bytes the head written anew; nothing while the empty line is missing
- * @param end index behind the head as it came
+ * @param bytes the normalized head, or empty if the input is incomplete
+ * @param end the index after the original head
  */
 @SuppressWarnings("ArrayRecordComponent") // read once, never compared
-record LooseAnswer(byte[] bytes, int end) {
+record LooseResponse(byte[] bytes, int end) {
     private static final Pattern EMPTY_LINE = Pattern.compile("\r?\n\r?\n");
     private static final Pattern LINE_END = Pattern.compile("\r?\n");
     private static final Pattern FOLD = Pattern.compile("[ \t]*\r?\n[ \t]+");
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f\\x7f]");
     private static final Pattern COMMA = Pattern.compile("[ \t]*,[ \t]*");
 
-    static LooseAnswer read(byte[] source, int from, int to) {
+    static LooseResponse read(byte[] source, int from, int to) {
         String text = new String(source, from, to - from, StandardCharsets.ISO_8859_1);
         Matcher emptyLine = EMPTY_LINE.matcher(text);
         if (!emptyLine.find()) {
-            return new LooseAnswer(new byte[0], Fields.INCOMPLETE);
+            return new LooseResponse(new byte[0], Fields.INCOMPLETE);
         }
         String unfolded = FOLD.matcher(text.substring(0, emptyLine.start())).replaceAll(" ");
         List<String> lines = LINE_END.splitAsStream(unfolded).toList();
@@ -57,11 +57,11 @@ record LooseAnswer(byte[] bytes, int end) {
             }
         }
         if (encoded && !lengths.isEmpty()) {
-            // the encoding counts, and the connection is not trusted any further (RFC 9112, 6.3)
+            // The encoding takes precedence, and the connection must not be reused (RFC 9112, 6.3).
             strict.add("Connection: close");
         } else {
             lengths.forEach(length -> strict.add("Content-Length: " + length));
         }
-        return new LooseAnswer(Ascii.bytes(String.join("\r\n", strict) + "\r\n\r\n"), from + emptyLine.end());
+        return new LooseResponse(Ascii.bytes(String.join("\r\n", strict) + "\r\n\r\n"), from + emptyLine.end());
     }
 }

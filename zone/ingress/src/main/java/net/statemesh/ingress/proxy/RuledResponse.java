@@ -22,13 +22,13 @@ import net.statemesh.ingress.rules.GzipTags;
 import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
-/** Stands between an exchange and its client, and makes of the answer what the route's rules say. The router's own answers pass here too. */
-final class RuledAnswer implements Front {
+/** Wraps a {@link Front} and applies the route's response rules, also to the router's own responses. */
+final class RuledResponse implements Front {
     private static final byte[] ETAG = Ascii.bytes("etag");
     private static final byte[] LOCATION = Ascii.bytes("location");
     private static final byte[] RANGES = Ascii.bytes("accept-ranges");
-    private static final byte[] OF_CORS = Ascii.bytes("access-control-");
-    private static final byte[] OF_CONTENT = Ascii.bytes("content-");
+    private static final byte[] CORS_PREFIX = Ascii.bytes("access-control-");
+    private static final byte[] CONTENT_PREFIX = Ascii.bytes("content-");
 
     private final RouterLoop loop;
     private final Front client;
@@ -41,13 +41,13 @@ final class RuledAnswer implements Front {
     private final boolean takesGzip;
     private final boolean takesPages;
     private final boolean revalidatesGzip;
-    /** Of the request; null unless locations must be mapped back. */
+    /** The request's authority, or null unless {@code Location} headers must be mapped back. */
     private final @Nullable String authority;
 
     private @Nullable Gzip gzip;
     private boolean isReplaced;
 
-    RuledAnswer(
+    RuledResponse(
             RouterLoop loop,
             Front client,
             Exchange exchange,
@@ -73,9 +73,9 @@ final class RuledAnswer implements Front {
         takesPages = !written.pages().isEmpty() && !ErrorPage.wantsJson(request.value("accept"));
     }
 
-    /** The replica that the client had last time, if it is to stay with it. */
+    /** Returns the replica named by the client's sticky cookie, if any. */
     @Nullable
-    Endpoint accustomed(PathRoute route) {
+    Endpoint stickyReplica(PathRoute route) {
         return stickiness == null ? null : stickiness.among(route);
     }
 
@@ -101,7 +101,7 @@ final class RuledAnswer implements Front {
         IntPredicate drops = field -> drops(head, field)
                 || (!location.isEmpty() && head.isNamed(field, LOCATION))
                 || (retags && head.isNamed(field, ETAG))
-                || (gzip != null && (isOfBody(head, field) || head.isNamed(field, RANGES)));
+                || (gzip != null && (describesBody(head, field) || head.isNamed(field, RANGES)));
         client.responseHead(loop.edits().edit(head, drops, lines), hasBody, bytesAtHand);
     }
 
@@ -116,11 +116,11 @@ final class RuledAnswer implements Front {
         return mapped.equals(location) ? "" : mapped;
     }
 
-    /** What the replica still sends is read and dropped, so that its connection can be used again. */
+    /** Sends a custom page. The replica's body is read and discarded, so that its connection stays reusable. */
     private void replace(ResponseHead head, byte[] page) {
         isReplaced = true;
         String lines = lines() + "Content-Type: text/html; charset=utf-8\r\nContent-Length: " + page.length + "\r\n";
-        IntPredicate drops = field -> drops(head, field) || isOfBody(head, field) || head.beginsWith(field, OF_CONTENT);
+        IntPredicate drops = field -> drops(head, field) || describesBody(head, field) || head.beginsWith(field, CONTENT_PREFIX);
         boolean hasBody = !isHeadRequest() && page.length > 0;
         client.responseHead(loop.edits().edit(head, drops, lines), hasBody, hasBody ? page.length : 0);
         if (hasBody) {
@@ -134,13 +134,13 @@ final class RuledAnswer implements Front {
         return rules.response().lines() + corsLines + cookie;
     }
 
-    /** A replica's own headers of CORS go: with two allowed origins, a browser allows none. */
+    /** Also drops the replica's CORS headers, because browsers reject two allowed origins. */
     private boolean drops(ResponseHead head, int field) {
         return rules.response().drops(head, field)
-                || (rules.cors() != null && exchange.record().endpoint() != null && head.beginsWith(field, OF_CORS));
+                || (rules.cors() != null && exchange.record().endpoint() != null && head.beginsWith(field, CORS_PREFIX));
     }
 
-    private static boolean isOfBody(ResponseHead head, int field) {
+    private static boolean describesBody(ResponseHead head, int field) {
         FieldName name = head.name(field);
         return name == FieldName.CONTENT_LENGTH
                 || name == FieldName.TRANSFER_ENCODING

@@ -8,10 +8,10 @@ import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that a request has failed to reach, and where it goes next. Where all of them have been tried, and some only did not
- * answer in time, they are asked anew: a listen queue that was full may have room again.
+ * Tracks the replicas that a request failed to reach, up to three, and chooses the next. If some attempts only timed
+ * out, another round follows, because a full listen queue may have drained.
  */
-final class Tries {
+final class ReplicaAttempts {
     private static final int MAX_REPLICAS = 3;
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -21,11 +21,10 @@ final class Tries {
     private boolean worthAnotherRound;
     private Failure lastFailure = Failure.NO_READY_REPLICA;
 
-    Tries(RouterLoop loop) {
+    ReplicaAttempts(RouterLoop loop) {
         this.loop = loop;
     }
 
-    /** Forgets everything: for the next request. */
     void clear() {
         java.util.Arrays.fill(replicas, null);
         count = 0;
@@ -33,17 +32,17 @@ final class Tries {
         lastFailure = Failure.NO_READY_REPLICA;
     }
 
-    /** Null when nobody is left; then {@link #lastFailure} says why. */
+    /** Returns null if no replica is left, in which case {@link #lastFailure} gives the reason. */
     @Nullable
     BackPool next(PathRoute target) {
         return next(target, null);
     }
 
-    /** The same; the first try goes to the replica that the client is used to, else to those of one release. */
+    /** The first attempt prefers the sticky replica, and otherwise the next weighted share of the route. */
     @Nullable
-    BackPool next(PathRoute target, @Nullable Endpoint accustomed) {
-        if (count == 0 && accustomed != null && !loop.isLost(accustomed)) {
-            return loop.pool(accustomed);
+    BackPool next(PathRoute target, @Nullable Endpoint stickyReplica) {
+        if (count == 0 && stickyReplica != null && !loop.isLost(stickyReplica)) {
+            return loop.pool(stickyReplica);
         }
         PathRoute share = count == 0 ? target.nextShare() : target;
         if (share.endpointCount() == 0 && !share.equals(target)) {
@@ -66,7 +65,6 @@ final class Tries {
         return count == MAX_REPLICAS ? null : Balancer.choose(loop, target, replicas, count);
     }
 
-    /** The replica did not accept a connection, so it has seen nothing of the request. */
     void connectFailed(BackPool replica, Throwable cause) {
         loop.metrics().connectFailures++;
         boolean timedOut = cause instanceof ConnectTimeoutException;
@@ -79,7 +77,7 @@ final class Tries {
                 replica,
                 timedOut
                         ? unreachable()
-                        : Failure.NOBODY_LISTENS.with(replica.endpoint().port()));
+                        : Failure.CONNECTION_REFUSED.with(replica.endpoint().port()));
     }
 
     void failed(BackPool replica, Failure failure) {
@@ -87,7 +85,6 @@ final class Tries {
         lastFailure = failure;
     }
 
-    /** Why {@link #next} found nobody. */
     Failure lastFailure(PathRoute target) {
         if (target.endpointCount() > 0 || lastFailure.equals(Failure.NO_SUCH_BACKEND)) {
             return lastFailure;
@@ -95,7 +92,7 @@ final class Tries {
         return target.isStopped() ? Failure.STOPPED : Failure.NO_READY_REPLICA;
     }
 
-    /** What a request is told that could not be brought to any replica in the time it has for that: if none failed, it stood in a queue. */
+    /** Returns the error for exceeding {@code reachSeconds}. If no attempt failed, the request was queued. */
     Failure outOfTime() {
         return lastFailure.equals(Failure.NO_READY_REPLICA) ? Failure.TOO_BUSY : unreachable();
     }

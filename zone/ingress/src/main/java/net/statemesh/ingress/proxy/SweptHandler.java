@@ -9,30 +9,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last handler of a channel, with deadlines that are looked at once a second: cheaper than a timer per request. */
+/**
+ * The last handler of a pipeline, whose deadlines are checked by a sweep once a second. That is cheaper than a timer
+ * per request.
+ */
 @SuppressWarnings(
-        "FutureReturnValueIgnored") // a write or close that fails ends in channelInactive, where it is dealt with
-abstract class Swept extends ChannelInboundHandlerAdapter {
+        "FutureReturnValueIgnored") // channelInactive handles a failed write or close
+abstract class SweptHandler extends ChannelInboundHandlerAdapter {
     private static final int NOT_LISTED = -1;
-    private static final Logger LOG = LoggerFactory.getLogger(Swept.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SweptHandler.class);
 
     private int slot = NOT_LISTED;
     private @Nullable ChannelHandlerContext context;
 
-    /**
-     * Looks at the deadlines.
-     *
-     * @param tick seconds since the loop started
-     */
+    /** Checks the deadlines. {@code tick} counts the sweeps since the router started. */
     abstract void sweep(int tick);
 
-    /** Here and not in channelActive: the promise of a connect completes before that. */
+    /** Stores the context here, because a connect promise completes before channelActive. */
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
     }
 
-    /** A reset, bytes that are no TLS, a client that does not trust us: nobody is left to tell. */
+    /** Closes silently. Typical causes are a reset, invalid TLS, or a client that distrusts the certificate. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         ctx.close();
@@ -46,7 +45,7 @@ abstract class Swept extends ChannelInboundHandlerAdapter {
         context().write(message);
     }
 
-    /** Without making a promise, for channels that allow it. */
+    /** Writes without allocating a promise, on channels that allow it. */
     final void writeLean(Object message) {
         context().write(message, context().voidPromise());
     }
@@ -63,14 +62,14 @@ abstract class Swept extends ChannelInboundHandlerAdapter {
         context().close();
     }
 
-    /** All swept handlers of one loop; may be changed while it is swept. */
+    /** The swept handlers of one loop. It may be modified during a sweep. */
     static final class Roster {
         private static final int INITIAL_SLOTS = 64;
 
-        private @Nullable Swept[] members = new Swept[INITIAL_SLOTS];
+        private @Nullable SweptHandler[] members = new SweptHandler[INITIAL_SLOTS];
         private int size;
 
-        void add(Swept member) {
+        void add(SweptHandler member) {
             if (member.slot != NOT_LISTED) {
                 return;
             }
@@ -81,29 +80,29 @@ abstract class Swept extends ChannelInboundHandlerAdapter {
             members[size++] = member;
         }
 
-        void remove(Swept member) {
+        void remove(SweptHandler member) {
             if (member.slot == NOT_LISTED) {
                 return;
             }
-            Swept last = Objects.requireNonNull(members[--size], "slots below size are taken");
+            SweptHandler last = Objects.requireNonNull(members[--size], "slots below size are taken");
             members[member.slot] = last;
             last.slot = member.slot;
             members[size] = null;
             member.slot = NOT_LISTED;
         }
 
-        /** From the end, so that a member that leaves is replaced by one that was swept already. */
+        /** Iterates backwards, so that a removed member is replaced by one that was already swept. */
         void sweep(int tick) {
             for (int i = size - 1; i >= 0; i--) {
-                Swept member = i < size ? members[i] : null;
+                SweptHandler member = i < size ? members[i] : null;
                 if (member != null) {
                     sweep(member, tick);
                 }
             }
         }
 
-        /** One connection that fails is closed, and keeps none of the others from its deadlines. */
-        private static void sweep(Swept member, int tick) {
+        /** Closes a handler that throws, so that the others are still swept. */
+        private static void sweep(SweptHandler member, int tick) {
             try {
                 member.sweep(tick);
             } catch (RuntimeException e) {

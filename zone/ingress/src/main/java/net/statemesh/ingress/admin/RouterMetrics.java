@@ -12,8 +12,8 @@ import java.util.function.ToDoubleFunction;
 import net.statemesh.ingress.proxy.LoopMetrics;
 import net.statemesh.ingress.route.LiveRoutes;
 
-/** What a router has done, as its event loops said last: each of them is asked once for all figures. */
-final class RouterFigures implements MeterBinder {
+/** Exposes the router's metrics from a snapshot of the event loops' counters, taken once per scrape. */
+final class RouterMetrics implements MeterBinder {
     private static final String PREFIX = "statemesh.ingress.";
     private static final int STATUS_CLASSES = 5;
 
@@ -21,7 +21,7 @@ final class RouterFigures implements MeterBinder {
     private final BooleanSupplier watching;
     private volatile LoopMetrics loops = new LoopMetrics();
 
-    RouterFigures(LiveRoutes routes, BooleanSupplier watching) {
+    RouterMetrics(LiveRoutes routes, BooleanSupplier watching) {
         this.routes = routes;
         this.watching = watching;
     }
@@ -36,13 +36,13 @@ final class RouterFigures implements MeterBinder {
             int each = status;
             FunctionCounter.builder(PREFIX + "responses", this, router -> router.loops.responses(each))
                     .tag("status", each + "xx")
-                    .description("Answers by the first digit of their status")
+                    .description("Responses by status class")
                     .register(registry);
         }
         FunctionTimer.builder(
                         PREFIX + "request.duration",
                         this,
-                        router -> router.answers(),
+                        router -> router.responseCount(),
                         router -> router.loops.requestMicros(),
                         TimeUnit.MICROSECONDS)
                 .description("Time from the request headers to the end of the response")
@@ -51,14 +51,14 @@ final class RouterFigures implements MeterBinder {
         counter(registry, "response.bytes", "Bytes of response bodies", LoopMetrics::responseBytes);
         counter(registry, "connect.failures", "Replicas that could not be connected to", LoopMetrics::connectFailures);
         counter(registry, "retries", "Requests that went to another replica", LoopMetrics::retries);
-        counter(registry, "connections", "Connections of clients", LoopMetrics::connectionsOpened);
-        counter(registry, "connections.refused", "Those that were one too many", LoopMetrics::connectionsRefused);
+        counter(registry, "connections", "Accepted client connections", LoopMetrics::connectionsOpened);
+        counter(registry, "connections.refused", "Client connections rejected by a limit", LoopMetrics::connectionsRefused);
         counter(
                 registry,
                 "access.log.dropped.lines",
-                "Lines of the access log for which the disk was too slow",
+                "Access log lines dropped because the disk was too slow",
                 LoopMetrics::accessLogDropped);
-        gauge(registry, "open.connections", "Connections of clients now", router -> router.loops.openConnections());
+        gauge(registry, "open.connections", "Open client connections", router -> router.loops.openConnections());
         gauge(
                 registry,
                 "hosts",
@@ -75,11 +75,11 @@ final class RouterFigures implements MeterBinder {
         gauge(
                 registry,
                 "api.watched",
-                "Whether changes of the zone arrive",
+                "Whether the router's watches of the API server are working",
                 router -> router.watching.getAsBoolean() ? 1 : 0);
     }
 
-    private long answers() {
+    private long responseCount() {
         LoopMetrics now = loops;
         long all = 0;
         for (int status = 1; status <= STATUS_CLASSES; status++) {
@@ -94,7 +94,7 @@ final class RouterFigures implements MeterBinder {
                 .register(registry);
     }
 
-    private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<RouterFigures> value) {
+    private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<RouterMetrics> value) {
         Gauge.builder(PREFIX + name, this, value).description(description).register(registry);
     }
 }

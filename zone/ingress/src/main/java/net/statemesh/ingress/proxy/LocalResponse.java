@@ -8,22 +8,21 @@ import net.statemesh.ingress.http1.ResponseHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer that the router gives in a replica's place. It reaches the client the way a replica's does.
+ * A response that the router generates. It passes through the {@link Front} like a replica's.
  *
- * @param lines of its head, each with its end
- * @param failure what its page is about; null: it has no body
+ * @param lines additional header lines, each terminated by CR LF
+ * @param failure the error to render, or null for no body
  */
-record OwnAnswer(
+record LocalResponse(
         int status, String title, String lines, @Nullable Failure failure) {
-    static OwnAnswer of(Failure failure) {
+    static LocalResponse of(Failure failure) {
         return of(failure, "");
     }
 
-    static OwnAnswer of(Failure failure, String lines) {
-        return new OwnAnswer(failure.status(), failure.title(), lines, failure);
+    static LocalResponse of(Failure failure, String lines) {
+        return new LocalResponse(failure.status(), failure.title(), lines, failure);
     }
 
-    /** @param json whether the client wants JSON rather than HTML */
     void send(Front front, RouterLoop loop, String requestId, boolean json) {
         byte[] body = failure == null ? new byte[0] : ErrorPage.render(failure, requestId, json);
         byte[] text = Ascii.bytes("HTTP/1.1 " + status + " " + title + "\r\n"
