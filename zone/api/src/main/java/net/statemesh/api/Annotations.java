@@ -1,36 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** Annotations that rooms agree on. */
+/** Annotation keys that several components share. */
 public final class Annotations {
     private static final String PREFIX = ApiGroup.GROUP + "/";
 
-    /** On events: who did it ({@code master}, {@code node-1}, a user). */
+    /** On Events: the actor, such as {@code master}, {@code node-1} or a user. */
     public static final String ACTOR = PREFIX + "actor";
     /** On pods: the scheduler's last decision as compact JSON. */
     public static final String DECISION = PREFIX + "decision";
-    /** On pods: the application's restart nonce that they were made for. */
+    /** On pods: the application's restart nonce when the pod was created. */
     public static final String RESTART_NONCE = PREFIX + "restart-nonce";
-    /** On pods: GPUs that it reserves; absent means none. */
+    /** On pods: the number of reserved GPUs; absent means none. */
     public static final String GPUS = PREFIX + "gpus";
-    /** On pods of a gang: how many replicas get a node together or not at all. */
+    /** On pods of a gang: how many replicas are scheduled together or not at all. */
     public static final String GANG_SIZE = PREFIX + "gang-size";
-    /** On pods of a gang: seconds until a gang without nodes is reported. */
+    /** On pods of a gang: seconds until an unscheduled gang is reported. */
     public static final String GANG_TIMEOUT_SECONDS = PREFIX + "gang-timeout-seconds";
-    /** On what the master keeps for one node: its name, which may be too long for that of another object. */
+    /** On objects that the master keeps for a node: the node's name, which may be too long for the object's name. */
     public static final String NODE = PREFIX + "node";
-    /** On nodes: {@code true} where network policies are enforced. */
+    /** On nodes: {@code true} if network policies are enforced. */
     public static final String WALLS = PREFIX + "walls";
-    /** On nodes: who cordoned it and why, as the CLI wrote it. */
+    /** On nodes: who cordoned it and why, as written by the CLI. */
     public static final String CORDONED_BY = PREFIX + "cordoned-by";
 
-    /** On nodes: who wants every replica moved away, as the CLI wrote it; absent: nobody. */
+    /** On nodes: who requested a drain, as written by the CLI. */
     public static final String DRAINED_BY = PREFIX + "drained-by";
-    /** On pods: since when (RFC 3339) the replica gets no new requests, because it is about to be ended. */
+    /** On pods: the time (RFC 3339) since which the replica gets no new requests, before it terminates. */
     public static final String DRAINING_SINCE = PREFIX + "draining-since";
-    /** On pods: what they were made for, as JSON of {@link net.statemesh.api.application.ReplicaPorts}. */
+    /** On pods: their {@link net.statemesh.api.application.ReplicaPorts} as JSON. */
     public static final String PORTS = PREFIX + "ports";
-    /** On applications: the user behind the last change of the spec, as the CLI knew him. */
+    /** On applications: the user who last changed the spec, as reported by the CLI. */
     public static final String CHANGED_BY = PREFIX + "changed-by";
 
     /** On applications: the authenticated user who last changed the spec. The API server sets it, except on an existing cluster. */
@@ -39,16 +39,22 @@ public final class Annotations {
     /** On CustomResourceDefinitions: paths, separated by commas, below which the embedded API server rejects unknown fields. */
     public static final String STRICT_FIELDS = PREFIX + "strict-fields";
 
-    /** On applications: {@code least-requests} balances by requests in flight; else replicas take turns. */
+    /** On applications: {@code least-requests} balances by requests in flight. The default is round robin. */
     public static final String BALANCING = PREFIX + "balancing";
 
     /** On Ingresses: {@link net.statemesh.api.route.RouteRules} for all of its paths, as JSON. */
     public static final String RULES = PREFIX + "rules";
 
-    /** On Ingresses: {@link net.statemesh.api.ingress.Branch}es of each of its hosts, as a list in JSON. On applications: closed paths. */
+    /**
+     * On Ingresses: a JSON list of {@link net.statemesh.api.ingress.Branch}es for each host. On applications: closed
+     * paths.
+     */
     public static final String BRANCHES = PREFIX + "branches";
 
-    /** On pods of workloads in a project: the {@link net.statemesh.api.application.Priority} up to which their own counts. */
+    /**
+     * On workload pods in a project: the {@link net.statemesh.api.application.Priority} at which the scheduler caps
+     * theirs.
+     */
     public static final String HIGHEST_PRIORITY = PREFIX + "highest-priority";
     /** On the zone's namespace: {@code own} on the embedded API server, {@code dedicated} on the Kubernetes of {@code zone create}. */
     public static final String ENGINE = PREFIX + "engine";

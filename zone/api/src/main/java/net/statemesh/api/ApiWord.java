@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A constant as the API and its readers write it: {@code NotReady} for {@code NOT_READY}. */
+/** Converts an enum constant to its API spelling: {@code NotReady} for {@code NOT_READY}. */
 public final class ApiWord {
     private ApiWord() {}
 

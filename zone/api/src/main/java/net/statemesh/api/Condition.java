@@ -7,12 +7,12 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One observed fact about an object, after the Kubernetes convention.
+ * A status condition, following the Kubernetes convention.
  *
  * @param status {@code True}, {@code False} or {@code Unknown}
  * @param reason one of {@link Reason}
- * @param actor who caused the last transition
- * @param lastTransitionTime RFC 3339, UTC: when {@code status} or {@code reason} last changed
+ * @param actor the user or component that caused the last transition
+ * @param lastTransitionTime when {@code status} or {@code reason} last changed (RFC 3339, UTC)
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

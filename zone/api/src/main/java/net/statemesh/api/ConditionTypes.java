@@ -7,30 +7,32 @@ import java.util.List;
 public final class ConditionTypes {
     /** Application: the spec passed validation. */
     public static final String ACCEPTED = "Accepted";
-    /** Application: every wanted replica of the current revision is ready. */
+    /** Application: every desired replica of the current revision is ready. */
     public static final String SERVING = "Serving";
     /** Application: a new revision is being rolled out. */
     public static final String PROGRESSING = "Progressing";
     /** Application: the newest release did not become ready and an earlier one took over. */
     public static final String ROLLED_BACK = "RolledBack";
-    /** Node: what the master found by the health protocol; absent where no heartbeat ever came. */
+    /** Node: the verdict of the health protocol. Absent if the node has never sent a heartbeat. */
     public static final String ALIVE = "Alive";
-    /** Node: it has not renewed its lease for so long that its replicas are replaced; absent where that never was so. */
+    /** Node: its Lease has been stale for so long that its replicas are replaced. Absent if that has never happened. */
     public static final String LOST = "Lost";
-    /** Node: no replica is left on it, because it is to be drained. */
+    /** Node: a drain has removed all replicas. */
     public static final String DRAINED = "Drained";
 
-    /** Node: volumes count on it, so that a drain is not over; absent where none ever did. */
+    /** Node: volumes still depend on it, so a drain is incomplete. Absent if none ever did. */
     public static final String KEEPS_VOLUMES = "KeepsVolumes";
-    /** Node: it is in the node set that the chain has elected. For people; the master goes by {@link net.statemesh.api.node.NodeSet}. */
+    /**
+     * Node: the chain has elected it. This is informational; the master uses {@link net.statemesh.api.node.NodeSet}.
+     */
     public static final String ELECTED = "Elected";
     /** Node: the node agent enforces network policies. Absent on nodes that run another kubelet. */
     public static final String NETWORK_POLICY_ENFORCED = "NetworkPolicyEnforced";
-    /** Pod: it will be ended for a reason that is not its own (a Kubernetes condition). */
+    /** Pod: Kubernetes' condition for a pod that a disruption is about to terminate. */
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
-    /** Project: namespace, quota, policy and rights exist. */
+    /** Project: its namespace, quota, network policy and RBAC permissions exist. */
     public static final String READY = "Ready";
-    /** Project: its walls are enforced on the network. */
+    /** Project: its network policies are enforced. */
     public static final String ISOLATED = "Isolated";
 
     /** The conditions of a node that only the control plane writes. */

@@ -19,19 +19,19 @@ import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a zone meets the public. All is optional.
+ * A zone's public network settings. All are optional.
  *
- * @param udpPorts {@code FIRST-LAST}: what UDP entrypoints get theirs from
- * @param dnsPort where routers answer for the zone's names; 0: they do not
- * @param addresses at which the public reaches routers; none: those of the nodes that have a healthy one
- * @param nameServers addresses of {@code ns1}, {@code ns2} and so on; none: {@code addresses}
- * @param acme URLs of the directories of certificate authorities, the preferred one first; none: the zone's own authority
- * @param acmeRoots certificates, PEM, by which these URLs are trusted; empty: those of the system
- * @param caa domains of the authorities that alone may certify the zone's names
- * @param resolver {@code address:port} that is asked about customers' domains; empty: that of the system
- * @param proxyFrom ranges of balancers before the routers, whose connections begin with a PROXY header
- * @param acmeContact email address of the zone's ACME accounts; empty: none
- * @param acmeProfile certificate profile to request, such as {@code shortlived}; empty: the CA's default
+ * @param udpPorts the range {@code FIRST-LAST} from which UDP entrypoints get ports
+ * @param dnsPort the port on which routers serve the zone's DNS; 0 disables it
+ * @param addresses the routers' public addresses; defaults to those of nodes with a healthy router
+ * @param nameServers the addresses of {@code ns1}, {@code ns2} and so on; defaults to {@code addresses}
+ * @param acme ACME directory URLs in order of preference; if empty, the zone's own CA is used
+ * @param acmeRoots PEM certificates to trust for those URLs; defaults to the system's
+ * @param caa the domains of the only CAs that may issue for the zone's names
+ * @param resolver the DNS resolver ({@code address:port}) for verifying custom domains; defaults to the system's
+ * @param proxyFrom address ranges of load balancers whose connections begin with a PROXY header
+ * @param acmeContact the email address of the zone's ACME accounts
+ * @param acmeProfile the certificate profile to request, such as {@code shortlived}; defaults to the CA's
  * @param trustedProxies address ranges of CDNs and HTTP proxies whose X-Forwarded-For header names the client
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -49,10 +49,10 @@ public record EdgeSettings(
         String acmeContact,
         String acmeProfile,
         List<String> trustedProxies) {
-    /** On Kubernetes each is an entry of the routers' pods. */
+    /** On Kubernetes, each port needs an entry in the router pod's spec. */
     public static final int MAX_UDP_PORTS = 1000;
 
-    /** Routers have ports of their own below. */
+    /** Lower ports are reserved for the routers. */
     public static final int FIRST_FREE_PORT = 10_000;
 
     private static final int MAX_PORT = 65_535;
@@ -81,8 +81,8 @@ public record EdgeSettings(
                 range -> AddressRange.parse(range).isPresent());
         require(
                 udpPorts.isEmpty() || !ports(udpPorts).isEmpty(),
-                "udpPorts must be a range like 20000-20099, from " + FIRST_FREE_PORT + " on and of " + MAX_UDP_PORTS
-                        + " at most: " + udpPorts);
+                "udpPorts must be a range like 20000-20099, from " + FIRST_FREE_PORT + " up, with " + MAX_UDP_PORTS
+                        + " ports at most: " + udpPorts);
         require(dnsPort >= 0 && dnsPort <= MAX_PORT, "dnsPort must be from 1 to 65535, or 0 for none: " + dnsPort);
         require(
                 resolver.isEmpty()
@@ -92,7 +92,7 @@ public record EdgeSettings(
         require(
                 dnsPort == 0 || !nameServers.isEmpty() || !addresses.isEmpty(),
                 "dnsPort needs nameServers: the addresses of routers that the parent domain names as its servers");
-        require(acme.isEmpty() || dnsPort != 0, "acme needs dnsPort: authorities ask the zone's own name servers");
+        require(acme.isEmpty() || dnsPort != 0, "acme needs dnsPort: CAs query the zone's own name servers");
         acmeContact = Objects.requireNonNullElse(acmeContact, "");
         acmeProfile = Objects.requireNonNullElse(acmeProfile, "");
         require(
@@ -117,7 +117,7 @@ public record EdgeSettings(
         this(udpPorts, dnsPort, addresses, nameServers, acme, acmeRoots, caa, resolver, proxyFrom, "", "", List.of());
     }
 
-    /** Of the keys of the zone's ConfigMap. */
+    /** Parses the data of the zone's ConfigMap. */
     public static EdgeSettings from(Map<String, String> data) {
         String dnsPort = data.getOrDefault("dnsPort", "0");
         require(dnsPort.matches("\\d{1,5}"), "dnsPort must be a number: " + dnsPort);
@@ -136,7 +136,7 @@ public record EdgeSettings(
                 items(data, "trustedProxies"));
     }
 
-    /** Without what is not set. */
+    /** Returns the ConfigMap data, omitting unset values. */
     public Map<String, String> toData() {
         Map<String, String> data = new LinkedHashMap<>();
         data.put("udpPorts", udpPorts);
@@ -155,7 +155,6 @@ public record EdgeSettings(
         return data;
     }
 
-    /** Each of {@link #udpPorts}. */
     public List<Integer> everyUdpPort() {
         return ports(udpPorts);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** Finalizers: who has work to do before an object may vanish. */
+/** The finalizers that StateMesh sets. */
 public final class Finalizers {
     /** The master empties the project's namespace first. */
     public static final String PROJECT = ApiGroup.GROUP + "/project";

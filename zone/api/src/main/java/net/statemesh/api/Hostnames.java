@@ -7,15 +7,15 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import net.statemesh.machine.DnsNames;
 
-/** Generated names: {@code <app>-<id>.<zone>.<domain>} (labels after RFC 1123). */
+/** Builds and checks generated host names: {@code <app>-<id>.<zone>.<domain>}, with RFC 1123 labels. */
 public final class Hostnames {
     /** Characters in an application's id. */
     public static final int ID_LENGTH = 5;
     /** Longest label (RFC 1035, 2.3.4). */
     public static final int MAX_LABEL_LENGTH = 63;
-    /** Longest name that leaves room for the length bytes (RFC 1035, 2.3.4). */
+    /** Longest name, allowing for the length bytes (RFC 1035, 2.3.4). */
     public static final int MAX_NAME_LENGTH = DnsNames.MAX_NAME_LENGTH;
-    /** Longest name of an application: name, dash and id share one label. */
+    /** Longest application name, since the name, a dash and the ID share one label. */
     public static final int MAX_APPLICATION_NAME_LENGTH = MAX_LABEL_LENGTH - 1 - ID_LENGTH;
 
     private static final int DIGEST_BYTES = 8;
@@ -36,7 +36,7 @@ public final class Hostnames {
         return label + "." + suffix(zone);
     }
 
-    /** {@code <zone>.<domain>}: every generated name ends with a dot and this. */
+    /** Returns {@code <zone>.<domain>}, the parent of all generated names. */
     public static String suffix(ZoneSettings zone) {
         return zone.name() + "." + zone.domain();
     }
@@ -46,7 +46,7 @@ public final class Hostnames {
         return host.endsWith("." + suffix(zone));
     }
 
-    /** The name itself where it is not too long; else as much of it as fits with a digest of the whole. */
+    /** Returns the name if it fits, or else a prefix of it with a digest of the whole. */
     public static String shortened(String name, int maxLength) {
         if (name.length() <= maxLength) {
             return name;

@@ -3,7 +3,7 @@ package net.statemesh.api;
 
 import java.util.List;
 
-/** Labels that rooms agree on. Values are Kubernetes label values: at most 63 of {@code [A-Za-z0-9._-]}. */
+/** Label keys that several components share. Values have at most 63 characters from {@code [A-Za-z0-9._-]}. */
 public final class Labels {
     private static final String PREFIX = ApiGroup.GROUP + "/";
 
@@ -17,14 +17,14 @@ public final class Labels {
     public static final String REVISION = PREFIX + "revision";
     /** On pods: {@link net.statemesh.api.application.Priority}; absent means Normal. */
     public static final String PRIORITY = PREFIX + "priority";
-    /** On objects that a component of StateMesh made: the component. */
+    /** On objects that a StateMesh component created: that component. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
     /** On nodes: {@code lite}, {@code virtual}, {@code bare-metal} or {@code datacenter}. */
     public static final String NODE_CLASS = PREFIX + "node-class";
     /** On nodes: {@code public} or {@code private}. */
     public static final String NODE_ADDRESS = PREFIX + "address";
-    /** On nodes: {@code true} where virtual machines can be run by hardware. */
+    /** On nodes: {@code true} if hardware virtualization is available. */
     public static final String NODE_VIRTUALISATION = PREFIX + "virtualisation";
     /** On nodes: number of GPUs; absent means none. */
     public static final String NODE_GPU = PREFIX + "gpu";
@@ -32,10 +32,10 @@ public final class Labels {
     public static final String NODE_DISK = PREFIX + "disk";
     /** On nodes: one label per CPU feature, {@code cpu.statemesh.net/avx2=true}. */
     public static final String NODE_CPU_FEATURE_PREFIX = "cpu." + PREFIX;
-    /** On nodes: who brought it; nodes of one operator can fail together. */
+    /** On nodes: the node operator, whose nodes can fail together. */
     public static final String OPERATOR = PREFIX + "operator";
 
-    /** On nodes: the address of the key to which its Time Tower is bound, {@code 0x} and 40 digits. */
+    /** On nodes: the address of the key to which its Time Tower is bound, as {@code 0x} and 40 hex digits. */
     public static final String NODE_KEY = PREFIX + "node-key";
     /** On nodes: the profile the operator offers ({@code HPC}, {@code GPU}, {@code CLOUD}, {@code EDGE}); absent means CLOUD. */
     public static final String NODE_PROFILE = PREFIX + "profile";
@@ -51,9 +51,9 @@ public final class Labels {
     public static final String ZONE = "topology.kubernetes.io/zone";
     public static final String HOSTNAME = "kubernetes.io/hostname";
 
-    /** On nodes: said by others alone, as they decide who may use a node. */
+    /** Labels that a node may not set on itself, because they decide who may use it. */
     public static final List<String> GIVEN_TO_NODES = List.of(NODE_PROJECT, NODE_PROFILE);
-    /** On nodes: said once by the node itself, where it is and whose; others rely on them from then on. */
+    /** Labels that a node may set only once, because placement relies on its operator and location. */
     public static final List<String> SAID_ONCE_BY_NODES = List.of(OPERATOR, REGION, ZONE);
 
     private Labels() {}

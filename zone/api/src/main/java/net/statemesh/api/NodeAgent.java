@@ -5,16 +5,16 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import java.util.Optional;
 
-/** Which program runs the pods of a node: StateMesh's own agent, or another kubelet. */
+/** Identifies what runs a node's pods: StateMesh's agent or another kubelet. */
 public final class NodeAgent {
-    /** As which kubelet the own agent registers its node. */
+    /** The kubelet version that StateMesh's agent reports. */
     public static final String VERSION = "v1.32.0-statemesh";
 
     private static final String OWN = "-statemesh";
 
-    /** Where a kubelet answers: an IP address, and a port of TCP. */
+    /** The IP address and TCP port of a kubelet's API. */
     public record Address(String host, int port) {
-        /** {@code HOST:PORT}, with brackets around an address of IPv6. */
+        /** Returns {@code HOST:PORT}, with brackets around an IPv6 address. */
         @Override
         public String toString() {
             return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
@@ -24,14 +24,14 @@ public final class NodeAgent {
     private NodeAgent() {}
 
     /**
-     * Whether the own agent runs the node. It takes part in the health protocol itself, and writes only what changes, so that the master
-     * speaks for it while it is silent. Any other kubelet and its Kubernetes speak for themselves.
+     * Whether StateMesh's agent runs the node. That agent runs the health protocol itself and writes only changes, so
+     * the master updates the status while it is silent. For other kubelets, Kubernetes does that.
      */
     public static boolean runs(Node node) {
         return kubelet(node).endsWith(OWN);
     }
 
-    /** Empty until the kubelet has said where it is. */
+    /** Returns empty until the kubelet has reported its address. */
     public static Optional<Address> address(Node node) {
         NodeStatus status = node.getStatus();
         if (status == null
@@ -46,7 +46,7 @@ public final class NodeAgent {
                 .findFirst();
     }
 
-    /** Version of the kubelet; empty before it has said anything. */
+    /** Returns the kubelet's version, or an empty string until it is reported. */
     public static String kubelet(Node node) {
         return node.getStatus() == null
                         || node.getStatus().getNodeInfo() == null

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/** Kubernetes quantities as whole numbers: CPU in thousandths of a core, everything else in units. */
+/** Converts Kubernetes quantities to and from integers: CPU in millicores, everything else in base units. */
 public final class Quantities {
     /** What the API server accepts as an amount: a decimal number with an optional decimal or binary unit. */
     public static final String PATTERN = "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$";

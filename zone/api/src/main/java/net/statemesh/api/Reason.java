@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** Machine-readable reasons in conditions and events: why something is so, or why it ended. */
+/** The machine-readable reasons in conditions and Events. */
 public final class Reason {
-    // why an application serves, or does not
+    // application availability
     public static final String ALL_REPLICAS_READY = "AllReplicasReady";
     public static final String WAITING_FOR_READINESS = "WaitingForReadiness";
     public static final String STOPPED_BY_USER = "StoppedByUser";
@@ -17,7 +17,7 @@ public final class Reason {
     public static final String PORT_NOT_LISTENING = "PortNotListening";
     public static final String PROBE_FAILED = "ProbeFailed";
     public static final String UNSCHEDULABLE = "Unschedulable";
-    /** Less important replicas end to make room for it on a node. */
+    /** Replicas of lower priority are being preempted for this one. */
     public static final String MAKING_ROOM = "MakingRoom";
 
     public static final String QUOTA_EXCEEDED = "QuotaExceeded";
@@ -31,13 +31,13 @@ public final class Reason {
     public static final String PAUSE_PENDING = "PausePending";
     /** The project has enough funds again. */
     public static final String FUNDED = "Funded";
-    /** Its priority is above what its project may have. */
+    /** The application's priority exceeds its project's maximum. */
     public static final String PRIORITY_NOT_ALLOWED = "PriorityNotAllowed";
 
     public static final String OUT_OF_MEMORY = "OutOfMemory";
     public static final String CONTAINER_NOT_STARTED = "ContainerNotStarted";
 
-    // what became of a run, and of the release that waits for one
+    // runs and release commands
     public static final String RELEASE_COMMAND_RUNS = "ReleaseCommandRuns";
     public static final String RELEASE_COMMAND_FAILED = "ReleaseCommandFailed";
     public static final String RUN_SUCCEEDED = "RunSucceeded";
@@ -76,23 +76,23 @@ public final class Reason {
     public static final String NODE_SILENT = "NodeSilent";
     public static final String NODE_REPORTS = "NodeReports";
     public static final String NODE_LOST = "NodeLost";
-    /** Its heartbeats arrive. */
+    /** The node's heartbeats are arriving. */
     public static final String NODE_HEARD = "NodeHeard";
-    /** Nobody who was asked reaches anything of the node. */
+    /** No witness can reach the node. */
     public static final String NODE_DEAD = "NodeDead";
-    /** Others reach the node's agent, the master does not. */
+    /** Witnesses reach the node's agent, but the master does not. */
     public static final String NODE_LINK_CUT = "NodeLinkCut";
-    /** The node's machine answers, its agent does not. */
+    /** The node's machine responds, but its agent does not. */
     public static final String NODE_AGENT_AWAY = "NodeAgentAway";
 
     public static final String NODE_RETURNED = "NodeReturned";
-    /** What only one node may hold can be given to another: the node has certainly let go of it. */
+    /** The node has certainly released its exclusive resources, so they can be reassigned. */
     public static final String NODE_FENCED = "NodeFenced";
-    /** So much of the zone went silent at once that no node is called dead. */
+    /** So many nodes went silent at once that none is declared dead. */
     public static final String VERDICTS_WITHHELD = "VerdictsWithheld";
 
     public static final String VERDICTS_RESUMED = "VerdictsResumed";
-    /** Many replicas of dead nodes are replaced, and others go first. */
+    /** The replacement is queued behind those of other replicas from dead nodes. */
     public static final String REPLACEMENT_WAITS = "ReplacementWaits";
 
     /** The mount of one of its volumes has failed, so the agent restarts the containers that use it. */
@@ -100,19 +100,18 @@ public final class Reason {
 
     public static final String REPLICA_FAILED = "ReplicaFailed";
     public static final String SCHEDULED = "Scheduled";
-    /** Its room was taken for a replica of higher priority. */
+    /** The replica was evicted for one of higher priority. */
     public static final String PREEMPTED = "Preempted";
-    /** A gang found no room for all of its replicas for longer than it wants to wait. */
+    /** A gang could not be scheduled within its timeout. */
     public static final String GANG_TIMED_OUT = "GangTimedOut";
-    /** Its node is drained. */
     public static final String NODE_DRAINED = "NodeDrained";
 
-    /** It stays on a drained node until its disruption budget allows its end. */
+    /** The pod stays on a draining node until its disruption budget allows eviction. */
     public static final String EVICTION_WAITS = "EvictionWaits";
-    /** Its DaemonSet does not want it on this node any more. */
+    /** The pod's DaemonSet no longer matches the node. */
     public static final String NODE_UNSUITABLE = "NodeUnsuitable";
 
-    // following the load
+    // autoscaling
     public static final String AUTOSCALED = "Autoscaled";
     public static final String ASLEEP = "Asleep";
     public static final String WOKEN = "Woken";
@@ -157,15 +156,15 @@ public final class Reason {
     public static final String READY = "Ready";
     public static final String DELETING = "Deleting";
     public static final String NAMESPACE_TAKEN = "NamespaceTaken";
-    /** Every node of the zone holds the project's network policies. */
+    /** Every node of the zone enforces the project's network policies. */
     public static final String POLICIES_ENFORCED = "PoliciesEnforced";
-    /** A pod sent or was sent something that no network policy allows. */
+    /** A network policy denied a pod's traffic. */
     public static final String CONNECTION_REFUSED = "ConnectionRefused";
-    /** A router turned a client away, or would have but for {@code countOnly}. */
+    /** A router rejected a client, or would have without {@code countOnly}. */
     public static final String TRAFFIC_REFUSED = "TrafficRefused";
-    /** A new release serves its share beside the one before. */
+    /** A new release serves its share of requests beside the previous one. */
     public static final String CANARY = "Canary";
-    /** Network policies exist as objects, but not every node holds them. */
+    /** Network policies exist, but not every node enforces them. */
     public static final String DATAPATH_ABSENT = "DatapathAbsent";
     /** A node that cannot enforce network policies refused or stopped a pod of a project that it does not serve. */
     public static final String ISOLATION_UNAVAILABLE = "IsolationUnavailable";

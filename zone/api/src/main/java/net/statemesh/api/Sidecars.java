@@ -6,20 +6,19 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
-/** Init containers that go on running beside a pod's containers: those that restart always (Kubernetes, Sidecar Containers). */
+/** Handles Kubernetes sidecar containers: init containers with {@code restartPolicy: Always}. */
 public final class Sidecars {
     private Sidecars() {}
 
-    /** Whether one of a pod's init containers is one. */
     public static boolean isSidecar(Container init) {
         return "Always".equals(init.getRestartPolicy());
     }
 
     /**
-     * The most of something that a pod's containers have at one time: all of them with all sidecars, or an init container with the
-     * sidecars that stand before it.
+     * Returns a pod's peak use of a resource: either all containers with all sidecars, or one init container with the
+     * sidecars before it.
      *
-     * @param own what one container has
+     * @param own returns one container's amount
      */
     public static <T> T mostAtOneTime(
             PodSpec spec, Function<Container, T> own, T nothing, BinaryOperator<T> plus, BinaryOperator<T> max) {

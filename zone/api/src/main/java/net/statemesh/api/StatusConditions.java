@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.util.Optional;
 import net.statemesh.api.node.NodeLife;
 
-/** What the status of a Kubernetes object says under a condition's type; an object without a status says nothing. */
+/** Reads the conditions of nodes and pods, tolerating a missing status. */
 public final class StatusConditions {
     public static final String READY = "Ready";
 
@@ -32,14 +32,14 @@ public final class StatusConditions {
                         .findFirst();
     }
 
-    /** Whether the node is {@link NodeLife#DEAD}. */
     public static boolean isDead(Node node) {
         return NodeLife.of(node) == NodeLife.DEAD;
     }
 
     /**
-     * Whether its node says that the pod is ready. Kubernetes takes {@code Ready} back when it does not hear the node for a while, though
-     * the pod may serve; {@code ContainersReady} stays the node's own word, and without readiness gates it says the same.
+     * Whether the pod's node reports it as ready. Kubernetes clears {@code Ready} when the node is silent, although the
+     * pod may still serve. Only the node writes {@code ContainersReady}, which is equivalent for a pod without
+     * readiness gates.
      */
     public static boolean isReady(Pod pod) {
         boolean gated =
@@ -48,7 +48,7 @@ public final class StatusConditions {
                 || (!gated && has(of(pod, CONTAINERS_READY).map(PodCondition::getStatus), Condition.TRUE));
     }
 
-    /** Whether the pod has succeeded or failed: none of its containers runs again. */
+    /** Whether the pod has succeeded or failed. */
     public static boolean isFinished(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Failed".equals(phase) || "Succeeded".equals(phase);

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** Names of what every zone has. */
+/** The names of objects that every zone has. */
 public final class SystemNames {
-    /** Namespace of the zone itself. */
     public static final String NAMESPACE = "statemesh-system";
     /** ConfigMap with the {@link ZoneSettings}. */
     public static final String ZONE_CONFIG_MAP = "zone";
 
-    /** ConfigMap with the {@link net.statemesh.api.node.NodeSet}; the master's alone. */
+    /** ConfigMap with the {@link net.statemesh.api.node.NodeSet}. Only the master writes it. */
     public static final String NODE_SET_CONFIG_MAP = "node-set";
     /** ConfigMap with a {@link net.statemesh.api.traffic.TrafficReport} of each router. */
     public static final String TRAFFIC_CONFIG_MAP = "traffic";
-    /** ConfigMap with the project that has each UDP port, or had it within a day. */
+    /** ConfigMap with the project that holds each UDP port, or held it within the last day. */
     public static final String UDP_PORTS_CONFIG_MAP = "udp-ports";
-    /** Secret with the key of the health protocol, from which those of nodes are derived; the master's alone. */
+    /** Secret with the health protocol's root key, from which node keys are derived. Only the master uses it. */
     public static final String HEALTH_SECRET = "health";
-    /** {@code spec.schedulerName} of every pod that the master makes. */
+    /** {@code spec.schedulerName} of every pod that the master creates. */
     public static final String SCHEDULER = "statemesh";
     /** The project that exists from the start. */
     public static final String DEFAULT_PROJECT = "default";

@@ -11,16 +11,16 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * What everything in a zone may know about it; kept in the ConfigMap {@code statemesh-system/zone}.
+ * The zone's settings, stored in the ConfigMap {@code statemesh-system/zone}.
  *
- * @param name DNS label, for example {@code local-1}
- * @param domain DNS name below which the zone's names are generated, for example {@code statemesh.localhost}
- * @param httpsPort port at which ingress answers HTTPS, 1..65535
- * @param httpPort port at which ingress answers HTTP, 1..65535
- * @param registry host:port of the zone's image registry as nodes and CLI reach it; empty when there is none
- * @param nodes label selector of the nodes that the zone uses, {@code key=value}, {@code key!=value}, {@code key} and {@code !key} with
- *     commas between them; empty: all nodes of the cluster
- * @param chain URLs of the JSON-RPC of the chain that elects the zone's nodes, with commas between them; empty: no elections
+ * @param name a DNS label, for example {@code local-1}
+ * @param domain the parent of the zone's generated names, for example {@code statemesh.localhost}
+ * @param httpsPort the routers' public HTTPS port
+ * @param httpPort the routers' public HTTP port
+ * @param registry the registry's host:port as nodes and the CLI reach it; empty if there is none
+ * @param nodes a label selector for the zone's nodes, with the comma-separated terms {@code key=value},
+ *     {@code key!=value}, {@code key} and {@code !key}; empty selects all nodes
+ * @param chain comma-separated JSON-RPC URLs of the chain that elects the zone's nodes; empty disables elections
  * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
  */
 public record ZoneSettings(
@@ -59,7 +59,7 @@ public record ZoneSettings(
             throw new IllegalArgumentException(
                     "nodes must be labels like 'statemesh.net/zone=prod', with commas between them: " + nodes);
         }
-        chain = Objects.requireNonNullElse(chain, ""); // files of earlier versions have none
+        chain = Objects.requireNonNullElse(chain, ""); // absent in files of earlier versions
         edge = Objects.requireNonNullElse(edge, EdgeSettings.NONE);
         allowUnisolated = Objects.requireNonNullElse(allowUnisolated, false);
         if (!URLS.matcher(chain).matches()) {
@@ -81,18 +81,18 @@ public record ZoneSettings(
         this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, false);
     }
 
-    /** Of a zone that the public does not reach. */
+    /** Settings without public network settings. */
     public ZoneSettings(
             String name, String domain, int httpsPort, int httpPort, String registry, String nodes, String chain) {
         this(name, domain, httpsPort, httpPort, registry, nodes, chain, EdgeSettings.NONE);
     }
 
-    /** Of a zone without elections. */
+    /** Settings without elections. */
     public ZoneSettings(String name, String domain, int httpsPort, int httpPort, String registry, String nodes) {
         this(name, domain, httpsPort, httpPort, registry, nodes, "");
     }
 
-    /** Of a zone that uses all nodes of its cluster. */
+    /** Settings that select all nodes. */
     public ZoneSettings(String name, String domain, int httpsPort, int httpPort, String registry) {
         this(name, domain, httpsPort, httpPort, registry, "");
     }
@@ -138,12 +138,11 @@ public record ZoneSettings(
                 .build();
     }
 
-    /** Those of {@link #chain}. */
     public List<String> chainUrls() {
         return chain.isEmpty() ? List.of() : List.of(chain.split(",", -1));
     }
 
-    /** {@code https://host} with the port where it is not 443. */
+    /** Returns {@code https://host}, with the port unless it is 443. */
     public String httpsUrl(String host) {
         return "https://" + host + (httpsPort == 443 ? "" : ":" + httpsPort);
     }

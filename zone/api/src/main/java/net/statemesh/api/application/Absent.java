@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a component is when JSON leaves it out. */
+/** Supplies defaults for record components that JSON omits. */
 public final class Absent {
     private Absent() {}
 

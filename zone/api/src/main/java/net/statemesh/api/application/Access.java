@@ -8,7 +8,9 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** Who may connect to the replicas. They reach each other in any case, and visitors of the application's URLs reach them. */
+/**
+ * The applications that may connect to the replicas. Traffic between the replicas and from routers is always allowed.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Access(

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
-/** Containers that run as replicas in a project and are reached under generated names. */
+/** A set of containers that runs as replicas in a project and is reachable under generated host names. */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @ShortNames({"app", "apps"})
@@ -36,8 +36,8 @@ public class Application extends CustomResource<ApplicationSpec, ApplicationStat
     private static final long serialVersionUID = 1;
 
     /**
-     * How many replicas are to run now. The bounds of autoscaling hold at once, and a changed spec wakes an application that sleeps, so that
-     * a release shows whether it works: neither waits for the autoscaler.
+     * Returns the desired number of replicas. Without waiting for the autoscaler, the autoscaling bounds apply and a
+     * changed spec wakes a sleeping application, so that a new release shows whether it works.
      */
     public int wantedReplicas() {
         Autoscaling autoscaling = getSpec().autoscaling();

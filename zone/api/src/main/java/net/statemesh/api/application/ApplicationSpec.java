@@ -15,13 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a customer wants to run. Absent lists are empty; absent numbers have the defaults below.
- *
- * @param stopped whether all replicas are ended while the object and its names stay
- * @param restartNonce any text; a change replaces every replica by the update strategy
- * @param drainSeconds after a leaving replica gets no new requests and before its containers are asked to end
- * @param progressDeadlineSeconds since the last replica of a new release became ready
- * @param automaticRollback whether a release whose replicas do not become ready gives way to the last one that served
+ * The desired state of an application. Absent lists are empty, and other absent values take their defaults. The
+ * annotations document each field, and the CRD is generated from them.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -153,7 +148,7 @@ public record ApplicationSpec(
     public static final int MAX_PROGRESS_DEADLINE_SECONDS = 86_400;
     public static final int DEFAULT_PROGRESS_DEADLINE_SECONDS = 180;
 
-    /** JSON leaves out what has its default, so every component may arrive as null. */
+    /** JSON omits defaults, so every component may be null here. */
     public ApplicationSpec {
         containers = Absent.list(containers);
         initContainers = Absent.list(initContainers);
@@ -460,7 +455,10 @@ public record ApplicationSpec(
         return new ApplicationSpecBuilder(List.of(containers));
     }
 
-    /** This spec with what is operated and not released taken from {@code other}: how many replicas run, whether any, and a canary's share. */
+    /**
+     * Returns this spec with the fields that are not part of a release taken from {@code other}: replicas, stopped,
+     * autoscaling and canaryPercent.
+     */
     public ApplicationSpec operatedAs(ApplicationSpec other) {
         return toBuilder()
                 .replicas(other.replicas)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles an {@link ApplicationSpec} or changes a copy of one. */
+/** Builds an {@link ApplicationSpec} or a modified copy. */
 public final class ApplicationSpecBuilder {
     private List<ContainerSpec> containers;
     private List<ContainerSpec> initContainers = List.of();

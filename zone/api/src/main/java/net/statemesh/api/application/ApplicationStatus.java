@@ -13,13 +13,13 @@ import net.statemesh.api.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the master observed last.
+ * The observed state of an application, written by the master.
  *
- * @param id five characters, unique in the zone, given once: the part of the generated host that never changes
- * @param hosts names that the application holds; the router answers for these and no others
- * @param selector label selector of the replicas, for the scale subresource
- * @param release what is served or rolled out; absent before the first accepted spec
- * @param replicaStatuses at most {@value #MAX_REPLICA_STATUSES}, those with trouble first
+ * @param id five characters that are unique in the zone and never change; part of the generated host
+ * @param hosts the granted host names; routers serve no others
+ * @param selector the replicas' label selector, for the scale subresource
+ * @param release the release that is served or rolling out; absent until a spec is accepted
+ * @param replicaStatuses at most {@value #MAX_REPLICA_STATUSES}, unhealthy ones first
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -71,7 +71,7 @@ public record ApplicationStatus(
         udpPorts = Absent.map(udpPorts);
     }
 
-    /** Without UDP and canary. */
+    /** A status without UDP ports or a canary. */
     public ApplicationStatus(
             @Nullable Phase phase,
             @Nullable String id,
@@ -106,7 +106,7 @@ public record ApplicationStatus(
                 null);
     }
 
-    /** Without a decision of the autoscaler. */
+    /** A status without an autoscaler decision. */
     public ApplicationStatus(
             @Nullable Phase phase,
             @Nullable String id,
@@ -138,7 +138,7 @@ public record ApplicationStatus(
                 null);
     }
 
-    /** What a new application starts with. */
+    /** Returns the status of a new application. */
     public static ApplicationStatus pending(String id) {
         return new ApplicationStatus(
                 Phase.PENDING, id, 0L, null, null, 0, 0, 0, null, List.of(), List.of(), List.of(), List.of());

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the autoscaler has decided last. It is kept in the status, where no deploy writes.
+ * The autoscaler's latest decision. It is kept in the status, which a deploy does not overwrite.
  *
- * @param generation of the application at that moment
- * @param why for people: what was measured
- * @param since RFC 3339
+ * @param generation the application's generation at the decision
+ * @param why a human-readable description of the measurement
+ * @param since an RFC 3339 time
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** How many replicas run follows the load. With several targets, the one that needs the most replicas counts. */
+/** Scales the replica count with the load. The target that needs the most replicas wins. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Autoscaling(
@@ -67,7 +67,7 @@ public record Autoscaling(
         idleSeconds = Absent.or(idleSeconds, DEFAULT_WINDOW_SECONDS);
     }
 
-    /** Whether the last replica ends when no request comes. */
+    /** Whether the application scales to zero when idle. */
     public boolean sleeps() {
         return minReplicas == 0;
     }
@@ -77,7 +77,7 @@ public record Autoscaling(
         return sleeps() || requestsPerSecond != null;
     }
 
-    /** The count within the bounds that is nearest to {@code replicas}. */
+    /** Clamps a replica count to the bounds. */
     public int bounded(int replicas) {
         return Math.min(maxReplicas, Math.max(minReplicas, replicas));
     }

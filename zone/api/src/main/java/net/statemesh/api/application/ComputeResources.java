@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** CPU and memory of one container: what it is sure to get, and what it cannot exceed. */
+/** The CPU and memory requests and limits of one container. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ComputeResources(
@@ -32,7 +32,7 @@ public record ComputeResources(
             @JsonPropertyDescription("Bytes, for example 128Mi or 2Gi.") @Nullable
             Quantity memory) {}
 
-    /** The same amounts as request and limit. */
+    /** Uses the same amounts as requests and limits. */
     public static ComputeResources exactly(@Nullable Quantity cpu, @Nullable Quantity memory) {
         Amounts amounts = new Amounts(cpu, memory);
         return new ComputeResources(amounts, amounts);

@@ -69,7 +69,7 @@ public record ContainerSpec(
         ports = Absent.list(ports);
     }
 
-    /** With the stop signal of the image. */
+    /** Uses the image's stop signal. */
     public ContainerSpec(
             String name,
             String image,
@@ -99,7 +99,7 @@ public record ContainerSpec(
                 null);
     }
 
-    /** With the working directory, the user and the stop signal of the image. */
+    /** Uses the image's working directory, user and stop signal. */
     public ContainerSpec(
             String name,
             String image,

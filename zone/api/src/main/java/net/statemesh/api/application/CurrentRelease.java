@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The release that an application serves or rolls out.
  *
- * @param fallback number of the release that takes over if this one's replicas do not become ready; absent: none
- * @param failure why the newest release is not served; absent when all is well with it
+ * @param fallback the release to roll back to if this one's replicas do not become ready, if any
+ * @param failure why the newest release is not served, if it has failed
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

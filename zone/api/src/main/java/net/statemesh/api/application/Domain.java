@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 import net.statemesh.api.Labels;
 
-/** What can fail together: nodes with the same value of one label. */
+/** A failure domain: the nodes that share the value of one label. */
 public enum Domain {
     @JsonProperty("Node")
     NODE("node", Labels.HOSTNAME),
@@ -24,17 +24,16 @@ public enum Domain {
         this.label = label;
     }
 
-    /** For people. */
+    /** The human-readable name. */
     public String word() {
         return word;
     }
 
-    /** The label of nodes; also the topology key in pods. */
+    /** The node label, which is also the topology key in pod specs. */
     public String label() {
         return label;
     }
 
-    /** The domain that this label of nodes stands for. */
     public static Optional<Domain> ofLabel(String label) {
         for (Domain domain : values()) {
             if (domain.label.equals(label)) {

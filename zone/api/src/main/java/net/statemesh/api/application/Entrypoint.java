@@ -17,11 +17,11 @@ import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How requests from outside reach a port of the application.
+ * A route from the router to a port of the application.
  *
- * @param host absent: the generated host; else a name below the zone that no other project has
- * @param port one of the ports that the containers declare
- * @param protocol absent: HTTP; {@link #speaks} says it either way
+ * @param host a name below the zone that no other project holds; defaults to the generated host
+ * @param port a port that a container declares
+ * @param protocol null means HTTP; {@link #speaks} applies this default
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -55,7 +55,7 @@ public record Entrypoint(
         pathType = Absent.or(pathType, PathType.PREFIX);
     }
 
-    /** For HTTP, without rules. */
+    /** Creates an HTTP entrypoint without rules. */
     public Entrypoint(@Nullable String host, String path, PathType pathType, Integer port) {
         this(host, path, pathType, port, null, null, null);
     }
@@ -77,7 +77,7 @@ public record Entrypoint(
         return new Entrypoint(host, path, pathType, port, protocol, proxyProtocol, others);
     }
 
-    /** Whether both would get the same traffic, were they of one application. */
+    /** Whether both would receive the same traffic within one application. */
     public boolean collidesWith(Entrypoint other) {
         if (speaks() == Protocol.UDP || other.speaks() == Protocol.UDP) {
             return speaks() == other.speaks() && Objects.equals(port, other.port);
@@ -87,12 +87,12 @@ public record Entrypoint(
                 && (!havePaths || (path.equals(other.path) && pathType == other.pathType));
     }
 
-    /** Everything under the generated host. */
+    /** Routes all paths of the generated host to the port. */
     public static Entrypoint toPort(int port) {
         return new Entrypoint(null, "/", PathType.PREFIX, port);
     }
 
-    /** Whether requests for this path come here, when no other entrypoint fits better. */
+    /** Whether this entrypoint's path matches, ignoring better matches. */
     boolean covers(String requestPath) {
         String prefix = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         return requestPath.equals(path)
@@ -100,7 +100,7 @@ public record Entrypoint(
                         && (requestPath.equals(prefix) || requestPath.startsWith(prefix + "/")));
     }
 
-    /** What clients speak. */
+    /** The protocol that clients use. */
     public enum Protocol {
         HTTP,
         TCP,
@@ -112,7 +112,7 @@ public record Entrypoint(
             return this == UDP ? PortSpec.Protocol.UDP : PortSpec.Protocol.TCP;
         }
 
-        /** As manifests write it. */
+        /** The spelling in manifests. */
         public String word() {
             return this == PASSTHROUGH ? "Passthrough" : name();
         }
@@ -126,10 +126,9 @@ public record Entrypoint(
 
     /** How {@code path} is compared with the path of a request. */
     public enum PathType {
-        /** The same path, character by character. */
         @JsonProperty("Exact")
         EXACT,
-        /** The same path or one below it, element by element. */
+        /** Matches the path and those below it, by whole segments. */
         @JsonProperty("Prefix")
         PREFIX
     }

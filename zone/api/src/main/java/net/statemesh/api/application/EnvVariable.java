@@ -38,7 +38,6 @@ public record EnvVariable(
         return stored.replace("$$", "$");
     }
 
-    /** One key of a Secret. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record SecretKey(@Required String name, @Required String key) {}
 }

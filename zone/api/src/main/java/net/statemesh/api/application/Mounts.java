@@ -12,14 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** What the containers of a replica find beside their images. All of them find all of it. */
+/** The kinds of mounts of an application. Every container of a replica gets all of them. */
 public final class Mounts {
     public static final int MAX_OF_A_KIND = 32;
 
-    /** Each mount of a file system costs its node a process. */
+    /** Each file system mount needs a process on its node. */
     public static final int MAX_SHARED = 8;
 
-    /** Of all files of an application together; those of several releases have to fit into one ConfigMap. */
+    /** The total size of an application's files. The files of several releases must fit one ConfigMap. */
     public static final int MAX_FILES_BYTES = 256 << 10;
 
     private static final String MODE = "^0?[0-7]{3}$";
@@ -70,7 +70,7 @@ public final class Mounts {
         }
     }
 
-    /** A file of configuration. */
+    /** A configuration file. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record File(
@@ -92,7 +92,7 @@ public final class Mounts {
             live = Absent.or(live, false);
         }
 
-        /** IllegalArgumentException for what is no Base64. */
+        /** Returns the content. Throws IllegalArgumentException for invalid Base64. */
         public byte[] bytes() {
             return base64 != null
                     ? Base64.getDecoder().decode(base64.replaceAll("\\s", ""))
@@ -104,7 +104,7 @@ public final class Mounts {
         }
     }
 
-    /** A key of a Secret as a file, which lies in memory only. */
+    /** A Secret key mounted as a file, which is kept only in memory. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Secret(
@@ -116,7 +116,7 @@ public final class Mounts {
             @Nullable
             String mode) {}
 
-    /** A folder on the node's disk that ends with the replica. */
+    /** A directory on the node's disk that is deleted with the replica. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Scratch(
             @Required @Size(max = 1024) String path,

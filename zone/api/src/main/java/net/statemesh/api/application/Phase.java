@@ -3,24 +3,24 @@ package net.statemesh.api.application;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How an application is doing, in one word. */
+/** A one-word summary of an application's state. */
 public enum Phase {
-    /** Seen, nothing runs yet. */
+    /** Nothing runs yet. */
     @JsonProperty("Pending")
     PENDING,
-    /** Replicas of the current revision are starting; none was ready before, or a new revision is on its way. */
+    /** The first replicas are starting, or a new revision is rolling out. */
     @JsonProperty("Deploying")
     DEPLOYING,
-    /** Every wanted replica of the current revision is ready. */
+    /** Every desired replica of the current revision is ready. */
     @JsonProperty("Serving")
     SERVING,
-    /** Some wanted replicas are not ready. */
+    /** Some desired replicas are not ready. */
     @JsonProperty("Degraded")
     DEGRADED,
-    /** Replicas are ending because the application was stopped. */
+    /** Replicas are terminating because the application was stopped. */
     @JsonProperty("Stopping")
     STOPPING,
-    /** Stopped or scaled to 0: nothing runs, on purpose. */
+    /** The application is stopped or scaled to zero. */
     @JsonProperty("Stopped")
     STOPPED,
     /** No replica serves, and none will without a change. */

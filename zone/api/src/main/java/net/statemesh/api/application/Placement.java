@@ -14,7 +14,7 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where replicas go beside each other and beside other applications of the project. */
+/** Rules for placing replicas relative to each other and to other applications of the project. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Placement(
@@ -41,7 +41,7 @@ public record Placement(
         apart = Absent.list(apart);
     }
 
-    /** No domain has more than {@code maxSkew} replicas above the domain that has fewest. */
+    /** No failure domain may have more than {@code maxSkew} replicas above the one with the fewest. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Spread(
@@ -54,7 +54,7 @@ public record Placement(
         }
     }
 
-    /** Another application of the same project, in or not in the same domain. */
+    /** Affinity or anti-affinity to an application of the same project, within a failure domain. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Neighbour(
@@ -69,7 +69,7 @@ public record Placement(
         }
     }
 
-    /** What is said about a gang that found no room for so long. */
+    /** Gang scheduling, which places all replicas together or none. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Gang(
@@ -92,7 +92,7 @@ public record Placement(
         /** The replica waits. */
         @JsonProperty("Required")
         REQUIRED,
-        /** The replica goes where it is satisfied best. */
+        /** The replica goes to the best available node. */
         @JsonProperty("Preferred")
         PREFERRED
     }

@@ -29,7 +29,6 @@ public record PortSpec(
         return new PortSpec(null, port, Protocol.TCP);
     }
 
-    /** Transport protocol. */
     public enum Protocol {
         TCP,
         UDP

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Labels;
 
-/** Who goes first when there is not room for all: waits less, and may take the room of a lower one. */
+/** The scheduling priority. A higher one is scheduled first and may preempt a lower one. */
 public enum Priority {
-    /** Runs where room is left, and gives it back first. */
+    /** Uses spare capacity, and is preempted first. */
     @JsonProperty("Low")
     LOW("Low", -1000),
     @JsonProperty("Normal")
     NORMAL("Normal", 0),
-    /** Placed first; takes room from lower ones when there is no other. */
+    /** Preempts lower priorities if no node has capacity. */
     @JsonProperty("High")
     HIGH("High", 1000);
 
@@ -30,17 +30,16 @@ public enum Priority {
         return label;
     }
 
-    /** Larger goes first; on the scale of a Kubernetes PriorityClass. */
+    /** The value on the scale of a Kubernetes PriorityClass. */
     public int value() {
         return value;
     }
 
-    /** That of a replica with these labels. */
+    /** Returns the priority of a pod with these labels. */
     public static Priority of(Map<String, String> labels) {
         return ofLabel(labels.getOrDefault(Labels.PRIORITY, "")).orElse(NORMAL);
     }
 
-    /** The priority of this label value. */
     public static Optional<Priority> ofLabel(String label) {
         for (Priority priority : values()) {
             if (priority.label.equals(label)) {

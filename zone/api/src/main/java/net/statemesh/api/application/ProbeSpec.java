@@ -12,7 +12,7 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a container's health is asked: exactly one of {@code http}, {@code tcp} and {@code exec}. */
+/** A container health probe, with exactly one of {@code http}, {@code tcp} and {@code exec}. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProbeSpec(

@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
-/** A numbered spec that an application had. Written by the master alone, and gone with its application. */
+/**
+ * A numbered past or current spec of an application. Only the master writes it, and it is deleted with its application.
+ */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @AdditionalPrinterColumn(

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a release is not served.
  *
- * @param release number of the release
- * @param generation of the application whose spec it is
- * @param rolledBackTo number of the release that took over; absent while it may still come to serve
+ * @param release the release number
+ * @param generation the application generation that has this spec
+ * @param rolledBackTo the release that took over; absent while this one may still succeed
  * @param reason one of {@link net.statemesh.api.Reason}
- * @param replica pod that showed it; absent where none did
- * @param logLines what its container printed last, oldest first
- * @param actor who judged
- * @param time RFC 3339, UTC: when it was first seen
+ * @param replica the pod that showed the failure, if any
+ * @param logLines its container's last output, oldest first
+ * @param actor the component that declared the failure
+ * @param time when it was first seen (RFC 3339, UTC)
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -32,9 +32,7 @@ public record ReleaseFailure(
         @Size(max = MAX_LOG_LINES) List<String> logLines,
         @Nullable String actor,
         @Nullable String time) {
-    /** Of the output that is kept. */
     public static final int MAX_LOG_LINES = 20;
-    /** Of one line that is kept. */
     public static final int MAX_LOG_LINE_LENGTH = 512;
 
     public ReleaseFailure {
@@ -42,12 +40,11 @@ public record ReleaseFailure(
         logLines = Absent.list(logLines);
     }
 
-    /** The same with what its container printed. */
     public ReleaseFailure withLogLines(List<String> lines) {
         return new ReleaseFailure(release, generation, rolledBackTo, reason, message, replica, lines, actor, time);
     }
 
-    /** The same, ended by {@code actor} in favour of release {@code to}. */
+    /** Returns a copy that records the rollback to release {@code to}. */
     public ReleaseFailure rolledBack(long to) {
         return new ReleaseFailure(release, generation, to, reason, message, replica, logLines, actor, time);
     }

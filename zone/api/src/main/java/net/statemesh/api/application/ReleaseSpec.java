@@ -7,13 +7,12 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One accepted spec of an application, kept as it was.
+ * An immutable copy of one accepted application spec.
  *
- * @param application name
- * @param number 1, 2, 3, … within the application
- * @param generation of the application at that moment
- * @param revision hash of the part that concerns pods
- * @param changedBy who changed it, as far as the cluster tells; absent when it does not
+ * @param number counts from 1 within the application
+ * @param generation the application's generation at that time
+ * @param revision a hash of the fields that affect pods
+ * @param changedBy the user who made the change, if known
  * @param template the whole spec; {@code replicas} and {@code stopped} are not part of a release
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -3,15 +3,13 @@ package net.statemesh.api.application;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What became of a release. */
+/** The lifecycle state of a release. */
 public enum ReleaseState {
-    /** Its replicas are on their way. */
     @JsonProperty("RollingOut")
     ROLLING_OUT,
-    /** It is the one that serves. */
     @JsonProperty("Serving")
     SERVING,
-    /** A later one, or an earlier one, took its place. */
+    /** A later or earlier release replaced it. */
     @JsonProperty("Superseded")
     SUPERSEDED,
     /** Its replicas did not become ready. */

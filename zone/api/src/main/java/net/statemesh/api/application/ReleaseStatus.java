@@ -6,11 +6,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a release fares.
+ * The observed state of a release. Times are in RFC 3339, UTC.
  *
- * @param readyReplicas most replicas of it that were ready at once before it served in full
- * @param progressedAt RFC 3339, UTC: when another one became ready for the last time
- * @param servedAt RFC 3339, UTC: when all wanted replicas were ready for the first time; absent: never
+ * @param readyReplicas the peak number of ready replicas during its rollout
+ * @param progressedAt when a further replica last became ready
+ * @param servedAt when all desired replicas were first ready, if ever
  * @param failure why it is not, or was not, served
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -26,7 +26,7 @@ public record ReleaseStatus(
         readyReplicas = Absent.or(readyReplicas, 0);
     }
 
-    /** What a new release starts with. */
+    /** Returns the status of a new release. */
     public static ReleaseStatus startedAt(String time) {
         return new ReleaseStatus(ReleaseState.ROLLING_OUT, 0, time, null, null);
     }

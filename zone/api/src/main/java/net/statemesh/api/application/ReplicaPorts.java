@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a replica was made for: kept as JSON in {@link net.statemesh.api.Annotations#PORTS} of its pod, so that replicas of an old and
- * of a new version are each reached by ports of their own while one replaces the other.
+ * The ports and entrypoints that a replica was created with, stored as JSON in the pod annotation
+ * {@link net.statemesh.api.Annotations#PORTS}. Routers use it to reach old and new replicas on their own ports during a
+ * rollout.
  *
- * @param declared TCP ports of its containers
- * @param entrypoints of its application when it was made
+ * @param declared the containers' TCP ports
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -23,7 +23,6 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
         entrypoints = Absent.list(entrypoints);
     }
 
-    /** Of a replica that is made of this spec. */
     public static ReplicaPorts of(ApplicationSpec spec) {
         List<Integer> declared = spec.containers().stream()
                 .flatMap(container -> container.ports().stream())
@@ -39,8 +38,8 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
     }
 
     /**
-     * By which port it answers for an entrypoint of its application as that is now: the entrypoint's port if it has that; else the
-     * port by which it answered these paths when it was made, or the only one it ever had; empty when it has none for them.
+     * Returns the replica's port for a current entrypoint. It prefers the entrypoint's port if declared, then the port
+     * that served this path when the replica was created, then the replica's only entrypoint port for the protocol.
      */
     public Optional<Integer> portFor(Entrypoint now) {
         if (declared.contains(now.port()) || now.speaks() == Entrypoint.Protocol.UDP) {

@@ -3,30 +3,30 @@ package net.statemesh.api.application;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where one replica is in its life. */
+/** The lifecycle state of a replica. */
 public enum ReplicaState {
-    /** No node yet. */
+    /** Not scheduled yet. */
     @JsonProperty("Pending")
     PENDING,
-    /** Has a node; image, init containers or start-up are under way. */
+    /** Scheduled, and pulling its image, running init containers or starting. */
     @JsonProperty("Starting")
     STARTING,
-    /** Answers; requests are routed to it. */
+    /** Receiving requests. */
     @JsonProperty("Ready")
     READY,
-    /** Runs, but does not answer as ready. */
+    /** Running, but not ready. */
     @JsonProperty("NotReady")
     NOT_READY,
-    /** Ended with an error again and again. */
+    /** Exiting with an error repeatedly. */
     @JsonProperty("CrashLooping")
     CRASH_LOOPING,
-    /** Is being ended. */
+    /** Terminating. */
     @JsonProperty("Stopping")
     STOPPING,
-    /** Ended for good; a replacement is made. */
+    /** Terminated permanently, and being replaced. */
     @JsonProperty("Failed")
     FAILED,
-    /** Its node does not report. */
+    /** Its node is not reporting. */
     @JsonProperty("Unknown")
     UNKNOWN
 }

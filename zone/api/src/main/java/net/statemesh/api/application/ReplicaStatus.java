@@ -7,13 +7,13 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica.
+ * The observed state of one replica.
  *
- * @param name of its pod
- * @param node absent until it has one
- * @param restarts of its containers, together
- * @param reason one of {@link net.statemesh.api.Reason}; absent when all is well
- * @param since RFC 3339, UTC: when it got into this state
+ * @param name the pod's name
+ * @param node absent until it is scheduled
+ * @param restarts the total of its containers
+ * @param reason one of {@link net.statemesh.api.Reason}; absent if it is healthy
+ * @param since when it entered this state (RFC 3339, UTC)
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -12,7 +12,7 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a node must have. Everything given must hold; nothing given fits every node. */
+/** Constraints on a replica's node. All that are set must hold. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Requirements(

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** A task that runs again and again, one at a time. */
+/** A task that runs on a cron schedule, without overlapping runs. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Schedule(
@@ -34,7 +34,7 @@ public record Schedule(
         timeZone = Absent.or(timeZone, DEFAULT_TIME_ZONE);
     }
 
-    /** Whether it is due when the other one is, under the same name. */
+    /** Whether both have the same name, cron expression and time zone. */
     public boolean hasTimesOf(Schedule other) {
         return name.equals(other.name) && cron.equals(other.cron) && timeZone.equals(other.timeZone);
     }

@@ -3,12 +3,12 @@ package net.statemesh.api.application;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How replicas of an old revision give way to those of a new one. */
+/** How replicas of a new revision replace the old ones. */
 public enum UpdateStrategy {
-    /** One more replica at a time; an old one ends only when a new one is ready. */
+    /** Adds one replica at a time, and terminates an old one only when a new one is ready. */
     @JsonProperty("Rolling")
     ROLLING,
-    /** All old ones end and all new ones start at once. */
+    /** Replaces all replicas at once. */
     @JsonProperty("Simultaneous")
     SIMULTANEOUS
 }

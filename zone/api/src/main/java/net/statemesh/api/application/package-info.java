@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The noun {@code Application}: what runs in a project, and how it is doing. */
+/** The Application and Release resources. Start with {@code ApplicationSpec}. */
 @NullMarked
 package net.statemesh.api.application;
 

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Reads the CustomResourceDefinitions that ship with this room. */
+/** Loads the CRDs that ship with this module. */
 public final class Definitions {
     private static final List<String> FILES = List.of(
             "projects.yaml",
@@ -24,7 +24,6 @@ public final class Definitions {
 
     private Definitions() {}
 
-    /** Every definition that a zone needs. */
     public static List<CustomResourceDefinition> all() {
         KubernetesSerialization serialization = new KubernetesSerialization();
         return FILES.stream().map(file -> read(serialization, file)).toList();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The CustomResourceDefinitions of the nouns, generated from the Java types and checked in as YAML. */
+/** The CRDs, which are generated from the Java types and checked in as YAML. */
 @NullMarked
 package net.statemesh.api.crd;
 

@@ -6,23 +6,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Where the master keeps what authorities issue, and routers find it: a Secret for each domain, and one named as the zone for its wildcard. */
+/**
+ * The layout of the Secrets in which the master stores ACME certificates for routers: one per domain, and one named
+ * after the zone for its wildcard.
+ */
 public final class CertificateSecrets {
-    /** Routers may read its Secrets, and no others. */
+    /** Routers may read Secrets only in this namespace. */
     public static final String NAMESPACE = "statemesh-certificates";
 
-    /** Key: PEM. */
+    /** The key of the certificate chain, in PEM. */
     public static final String CHAIN = "tls.crt";
-    /** Key: PEM. */
+    /** The key of the private key, in PEM. */
     public static final String KEY = "tls.key";
-    /** Key: the values of {@code _acme-challenge}, a line each. */
+    /** The key of the {@code _acme-challenge} values, one per line. */
     public static final String DNS_PROOFS = "dns-01";
-    /** Key: what follows the token in an answer to HTTP-01. */
+    /** The key of the account thumbprint, which follows the token in an HTTP-01 response. */
     public static final String THUMBPRINT = "http-01";
 
     private CertificateSecrets() {}
 
-    /** Empty where it has no such key. */
+    /** Returns the decoded value, or an empty string if it is missing. */
     public static String text(@Nullable Secret secret, String key) {
         String base64 = secret == null || secret.getData() == null
                 ? null

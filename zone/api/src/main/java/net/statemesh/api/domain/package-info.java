@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Customers' own domains, and certificates that public authorities have issued. */
+/** Custom domains, and the Secrets that hold ACME certificates. */
 @NullMarked
 package net.statemesh.api.domain;
 

@@ -5,16 +5,16 @@ import java.util.List;
 import net.statemesh.api.Hostnames;
 
 /**
- * One node's part in the health protocol, as JSON in its Secret {@link #secretName}, key {@link #KEY}: written by the master, read by the
- * node's agent, and by nobody else.
+ * One node's configuration for the health protocol, stored as JSON under {@link #KEY} in the Secret
+ * {@link #secretName}. The master writes it, and no other node may read it.
  *
- * @param number of the node in messages
- * @param master where heartbeats go; its number is 0
- * @param version of the assignment
- * @param watchers numbers of those who watch this node
- * @param watched those whom it watches
- * @param groups all groups from which this node may still hold a lease; only a master that starts reads them
- * @param peers how to reach each watcher and each watched node
+ * @param number the node's ID in protocol messages
+ * @param master the destination of heartbeats; its number is 0
+ * @param version the version of the watcher assignment
+ * @param watchers the numbers of this node's watchers
+ * @param watched the nodes that it watches
+ * @param groups all groups from which it may still hold a lease; only a starting master reads them
+ * @param peers how to reach each watcher and watched node
  */
 public record HealthDocument(
         int number,
@@ -24,7 +24,6 @@ public record HealthDocument(
         List<Watched> watched,
         List<Group> groups,
         List<Peer> peers) {
-    /** Key of the document in its Secret. */
     public static final String KEY = "health.json";
 
     public HealthDocument {
@@ -34,7 +33,7 @@ public record HealthDocument(
         peers = List.copyOf(peers);
     }
 
-    /** A node that is watched; {@code since} is the first version under which it may be granted a lease. */
+    /** A watched node. {@code since} is the first version under which it may be granted a lease. */
     public record Watched(int node, long since) {}
 
     /** The watchers of a version. */
@@ -45,20 +44,20 @@ public record HealthDocument(
     }
 
     /**
-     * Somebody to talk to.
+     * A protocol peer.
      *
-     * @param address IP address, with {@code port} of UDP
-     * @param key shared with this one only, in base64
+     * @param address its IP address; {@code port} is a UDP port
+     * @param key the key shared only with this peer, in Base64
      */
     public record Peer(int number, String address, int port, String key) {
-        /** Leaves the key out. */
+        /** Omits the key. */
         @Override
         public String toString() {
             return "Peer[number=" + number + ", address=" + address + ", port=" + port + "]";
         }
     }
 
-    /** Secret in the zone's own namespace that holds a node's document. */
+    /** Returns the name of a node's Secret in the system namespace. */
     public static String secretName(String node) {
         return Hostnames.shortened("health-" + node, Hostnames.MAX_NAME_LENGTH);
     }

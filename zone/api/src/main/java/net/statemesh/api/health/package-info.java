@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a node must know to take part in the zone's health protocol. */
+/** A node's configuration for the zone's health protocol. */
 @NullMarked
 package net.statemesh.api.health;
 

@@ -12,8 +12,9 @@ import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to one subject in the last 30 days, longer than Events live. An application's is in the namespace of its project and stays
- * when the application goes; those of nodes and projects are in the zone's own namespace. Written by the master alone.
+ * The Events of one subject from the last 30 days, kept after the Events expire. An application's History is in its
+ * project's namespace and outlives the application. Those of nodes and projects are in the system namespace. Only the
+ * master writes them.
  */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)

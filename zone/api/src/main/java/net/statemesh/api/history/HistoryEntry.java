@@ -8,15 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something that happened, once or again and again.
- *
- * @param first RFC 3339, UTC: when it happened first
- * @param last when it happened last
- * @param reason machine-readable, see {@link net.statemesh.api.Reason}
- * @param actor who did it
- * @param about name of the object it happened to: the subject itself or one of its replicas
- */
+/** One event in a history, possibly repeated. Its reason is one of {@link net.statemesh.api.Reason}. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HistoryEntry(

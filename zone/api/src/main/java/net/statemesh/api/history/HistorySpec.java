@@ -9,12 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What happened to one subject.
- *
- * @param kind {@code Application}, {@code Node} or {@code Project}
- * @param entries the one that happened last comes last
- */
+/** The entries of one subject, ordered by their latest occurrence. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HistorySpec(
@@ -38,7 +33,7 @@ public record HistorySpec(
         forgotten = Objects.requireNonNullElse(forgotten, 0);
     }
 
-    /** Nothing has happened yet. */
+    /** Creates an empty history. */
     public static HistorySpec of(String kind, String name) {
         return new HistorySpec(kind, name, List.of(), null, 0);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What happened to an application, a node or a project, why and by whom. */
+/** The History resource, which records what happened to an application, node or project. */
 @NullMarked
 package net.statemesh.api.history;
 

@@ -39,7 +39,7 @@ public record Branch(
         @Nullable Integer timeoutMillis) {
     public static final int MAX_BACKENDS = 16;
     public static final int MAX_WEIGHT = 1_000_000;
-    /** Headers, and parameters of the query; as the Gateway API has it. */
+    /** The Gateway API's limit on header matches, and on query parameter matches. */
     public static final int MAX_CONDITIONS = 16;
 
     /**
@@ -87,7 +87,7 @@ public record Branch(
         return new Branch(path, exact, match, List.of(), null, false, new Refused(reason, Refused.Extent.PATH), null);
     }
 
-    /** The same for a regular expression, or for {@code /} if the path is unknown: everything that it might match is closed. */
+    /** Refuses everything that a regular expression might match. Pass {@code /} if the path is unknown. */
     public static Branch refusedBelow(String pattern, String reason) {
         Refused refused = new Refused(reason, Refused.Extent.SUBTREE);
         return new Branch(
@@ -98,12 +98,12 @@ public record Branch(
         return new Branch(path, exact, match, backends, rules, wholePath, refused, millis);
     }
 
-    /** The text of {@link Annotations#BRANCHES}. */
+    /** Serializes the value of {@link net.statemesh.api.Annotations#BRANCHES}. */
     public static String write(List<Branch> branches) {
         return RulesJson.text(branches);
     }
 
-    /** IllegalArgumentException says what is wrong. */
+    /** Parses and validates the annotation. Throws IllegalArgumentException if it is invalid. */
     public static List<Branch> read(String text) {
         require(
                 text.length() <= RuleValidation.MAX_CHARS,
@@ -119,7 +119,7 @@ public record Branch(
         return branches;
     }
 
-    /** Its own, and where they say nothing those of the whole Ingress. */
+    /** Merges this branch's rules over those of the whole Ingress. */
     public @Nullable RouteRules rulesOver(@Nullable RouteRules common) {
         if (rules == null || common == null) {
             return rules == null ? common : rules;

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which Ingresses are the zone's to serve. */
+/** Decides which Ingresses the zone serves. */
 public final class IngressClasses {
     public static final String NAME = "statemesh";
     public static final String CONTROLLER = "statemesh.net/ingress";
 
-    /** How charts named the class before there was a field for it. */
+    /** The legacy annotation that predates {@code spec.ingressClassName}. */
     private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 
     private static final String DEFAULT_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
 
     private IngressClasses() {}
 
-    /** The zone's class. */
+    /** Builds the zone's IngressClass. */
     public static IngressClass own(boolean isDefault) {
         return new IngressClassBuilder()
                 .withNewMetadata()
@@ -35,7 +35,6 @@ public final class IngressClasses {
                 .build();
     }
 
-    /** The class that an Ingress asks for. */
     public static Optional<String> of(Ingress ingress) {
         return Optional.ofNullable(ingress.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(CLASS_ANNOTATION))
@@ -43,17 +42,17 @@ public final class IngressClasses {
                 .filter(name -> !name.isEmpty());
     }
 
-    /** Whether it names no other controller's class. */
+    /** Whether the Ingress names the zone's class or none. */
     public static boolean mayBeOurs(Ingress ingress) {
         return of(ingress).map(NAME::equals).orElse(true);
     }
 
-    /** Whether it is the zone's, in a cluster with these classes. */
+    /** Whether the zone serves the Ingress, given the cluster's classes. */
     public static boolean isOurs(Ingress ingress, Collection<IngressClass> classes) {
         return of(ingress).map(NAME::equals).orElseGet(() -> isOnlyDefault(classes));
     }
 
-    /** Beside a second default, an Ingress without a class may be meant for that one. */
+    /** Whether the zone's class is the only default. With a second default, an Ingress without a class is ambiguous. */
     public static boolean isOnlyDefault(Collection<IngressClass> classes) {
         return classes.stream()
                 .filter(each -> each.getMetadata().getAnnotations() != null

@@ -11,20 +11,19 @@ import java.util.UUID;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 
-/** The hosts that an Ingress asks for, and those that it holds. */
+/** Computes the requested and granted hosts of an Ingress. */
 public final class IngressNames {
     private static final int RADIX = 36;
 
     private IngressNames() {}
 
-    /** Like an application's; the id comes from the uid, so it stays over every change and nobody chooses it. */
+    /** Returns the generated host. Its ID derives from the UID, so it is stable and users cannot choose it. */
     public static String generated(Ingress ingress, ZoneSettings zone) {
         String name = Hostnames.shortened(
                 ingress.getMetadata().getName().replace('.', '-'), Hostnames.MAX_APPLICATION_NAME_LENGTH);
         return Hostnames.generated(name, id(ingress), zone);
     }
 
-    /** The id in its generated host. */
     public static String id(Ingress ingress) {
         long digest = UUID.nameUUIDFromBytes(ingress.getMetadata().getUid().getBytes(StandardCharsets.UTF_8))
                 .getLeastSignificantBits();
@@ -32,7 +31,7 @@ public final class IngressNames {
         return digits.substring(digits.length() - Hostnames.ID_LENGTH);
     }
 
-    /** In the order of its rules, whether the zone can give them or not. */
+    /** Returns the requested hosts in rule order, whether or not they can be granted. */
     public static List<String> wanted(Ingress ingress, ZoneSettings zone) {
         List<IngressRule> rules =
                 ingress.getSpec() == null ? List.of() : ingress.getSpec().getRules();
@@ -45,7 +44,7 @@ public final class IngressNames {
         return rule.getHost() == null || rule.getHost().isEmpty() ? generated(ingress, zone) : rule.getHost();
     }
 
-    /** What its status names: the master has granted these, and routers answer for no others. */
+    /** Returns the hosts that the master has granted in the status. */
     public static List<String> held(Ingress ingress) {
         return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
                 ? List.of()

@@ -15,12 +15,12 @@ import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One path of one host, and the Service that it leads to.
+ * One path of one host, and its backend Service.
  *
- * @param path empty for the default backend, which comes after every path
- * @param service of the Ingress's namespace; empty where the backend is something else, so that the path leads nowhere
- * @param port of the Service, by its number or its name
- * @param branch where it comes from one, which names the Services instead
+ * @param path empty for the default backend, which matches last
+ * @param service a Service in the Ingress's namespace; empty for any other backend
+ * @param port the Service port, by number or name
+ * @param branch the branch that defines the path, if any; it then names the Services
  * @param rules the rules of the Ingress combined with those of the branch
  * @param refused set if the path is kept but returns an error
  */
@@ -40,17 +40,17 @@ public record IngressPath(
         this(host, path, exact, service, port, branch, null, null);
     }
 
-    /** As an Ingress's own fields have it. */
+    /** A path without a branch. */
     public IngressPath(String host, String path, boolean exact, String service, IntOrString port) {
         this(host, path, exact, service, port, null);
     }
 
-    /** This path as if it led to one of its branch's backends alone. */
+    /** Returns this path with only one of its branch's backends. */
     public IngressPath to(Branch.Backend backend) {
         return new IngressPath(host, path, exact, backend.service(), new IntOrString(backend.port()));
     }
 
-    /** One for each Service that it leads to. */
+    /** Returns one path per backend Service. */
     public List<IngressPath> toEachService() {
         return branch == null
                 ? List.of(this)
@@ -61,11 +61,11 @@ public record IngressPath(
         return Precedence.of(rules, refused == null ? null : refused.extent());
     }
 
-    /** What its requests must have beside the path. */
+    /** Returns the request conditions other than the path. */
     public RequestMatch match() {
         return branch == null ? RequestMatch.ANY : branch.match();
     }
-    /** The port that is meant, if the Service has it for TCP. */
+    /** Finds the referenced TCP port of the Service. */
     public Optional<ServicePort> portOf(Service found) {
         return found.getSpec().getPorts().stream()
                 .filter(each -> each.getProtocol() == null || each.getProtocol().equals("TCP"))
@@ -73,21 +73,23 @@ public record IngressPath(
                 .findFirst();
     }
 
-    /** By which labels a Service chooses its pods; empty when it leads to addresses that somebody wrote down, which routers never follow. */
+    /**
+     * Returns the Service's pod selector. It is empty for ExternalName and manual endpoints, which routers never
+     * follow.
+     */
     public static Optional<Map<String, String>> selectorOf(Service service) {
         return Optional.ofNullable(service.getSpec().getSelector())
                 .filter(selector -> !selector.isEmpty()
                         && !"ExternalName".equals(service.getSpec().getType()));
     }
 
-    /** Whether another path of its host would get the same requests. */
+    /** Whether the other path matches the same request paths. */
     public boolean isAt(String otherPath, boolean otherExact) {
         return exact == otherExact
                 && path.isEmpty() == otherPath.isEmpty()
                 && RoutePath.onTheWire(path, exact).equals(RoutePath.onTheWire(otherPath, exact));
     }
 
-    /** For people. */
     public String describe() {
         return path.isEmpty() ? "the default backend of " + host : host + path;
     }

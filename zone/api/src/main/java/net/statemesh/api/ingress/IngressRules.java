@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut a sentence for each thing that is not served as written
  */
 public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
-    /** Of one Ingress: a router compares a request with the paths of its host one by one. */
+    /** Per Ingress. A router matches a host's paths linearly. */
     public static final int MAX_PATHS = 256;
 
     /** For a project without verified domains. */
@@ -44,7 +44,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return of(ingress, zone, _ -> false);
     }
 
-    /** {@code isVerified} tells whether the project of the Ingress has proven that it controls a domain outside the zone */
+    /** Reads an Ingress. {@code isVerified} tests whether its project has verified a domain outside the zone. */
     public static IngressRules of(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
         Reader reader = new Reader(ingress, zone, isVerified);
         reader.read();
@@ -56,7 +56,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return new ForeignAnnotations(ingress).backendsSpeakTls();
     }
 
-    /** Those of {@link Annotations#RULES}; IllegalArgumentException says what is wrong with them. */
+    /** Parses {@link Annotations#RULES}. Throws IllegalArgumentException if it is invalid. */
     public static Optional<RouteRules> rulesOf(Ingress ingress) {
         Optional<String> text = Optional.ofNullable(ingress.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.RULES));
@@ -68,7 +68,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return rules;
     }
 
-    /** Those of {@link Annotations#BRANCHES}; IllegalArgumentException says what is wrong with them. */
+    /** Parses {@link Annotations#BRANCHES}. Throws IllegalArgumentException if it is invalid. */
     public static List<Branch> branchesOf(Ingress ingress) {
         return readBranches(ingress);
     }
@@ -89,7 +89,6 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
                 .orElse(List.of());
     }
 
-    /** Each once. */
     public List<String> hosts() {
         return paths.stream().map(IngressPath::host).distinct().toList();
     }

@@ -11,48 +11,50 @@ import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a node is there, as its conditions say it together. The first that fits counts:
+ * A node's liveness, derived from its conditions. The first matching row applies:
  *
  * <pre>
- * Alive=False     DEAD       the master, by the health protocol
- * Lost=True       LOST       the master, by the node's lease
- * Ready=True      READY      the node; while it is silent, who speaks for it
+ * Alive=False     DEAD       set by the master, from the health protocol
+ * Lost=True       LOST       set by the master, from the node's Lease
+ * Ready=True      READY      set by the node, or by the control plane while it is silent
  * Ready=False     NOT_READY
  * otherwise       SILENT
  * </pre>
  *
- * {@code Alive=Unknown} alone changes nothing: heartbeats stay out, the node does not.
+ * <p>{@code Alive=Unknown} alone changes nothing, because missing heartbeats do not prove that the node is down.
  */
 public enum NodeLife {
     /** It can run replicas. */
     READY,
     /** It reports that it cannot run new replicas. */
     NOT_READY,
-    /** It does not report; what runs there may well go on serving. */
+    /** It does not report, but its replicas may still be serving. */
     SILENT,
-    /** It has been silent for so long that its replicas are ended and replaced. */
+    /** It has been silent for so long that its replicas are terminated and replaced. */
     LOST,
-    /** Nobody reaches anything of it: its replicas get no requests and are replaced, and those that nothing replaced return with it. */
+    /**
+     * No witness can reach it. Its replicas get no requests and are replaced; those not yet replaced resume if it
+     * returns.
+     */
     DEAD,
-    /** There is no such node any more. */
+    /** The Node object no longer exists. */
     GONE;
 
-    /** The first rule that fits; without a node: {@link #GONE}. */
+    /** Returns {@link #GONE} for null. */
     public static NodeLife of(@Nullable Node node) {
         return node == null ? GONE : of(type -> status(node, type));
     }
 
-    /** The same of a node as the API server sent it. */
     public static NodeLife of(JsonNode node) {
         return of(type -> status(node, type));
     }
 
-    /** Whether nothing says that the master misses its heartbeats; so it is also where none ever came. */
+    /** Returns false only while the master reports missing heartbeats, so true also if the node never sent any. */
     public static boolean isHeard(Node node) {
         return !Condition.UNKNOWN.equals(status(node, ConditionTypes.ALIVE));
     }
 
-    /** Whether the node speaks for itself. */
+    /** Whether the node reports its own status. */
     public boolean reports() {
         return this == READY || this == NOT_READY;
     }
@@ -71,7 +73,7 @@ public enum NodeLife {
         };
     }
 
-    /** Empty when there is no condition of this type. No stream: during an outage every node is asked about again and again. */
+    /** Returns an empty string for a missing condition. Avoids streams, because this is a hot path during an outage. */
     private static String status(Node node, String type) {
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {

@@ -13,18 +13,18 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
 /**
- * The election that a zone goes by; kept in the ConfigMap {@code statemesh-system/node-set}. Nodes write their own conditions and labels, so that
- * nothing there can decide who is elected.
+ * The election result that a zone uses, stored in the ConfigMap {@code statemesh-system/node-set}. Node conditions and
+ * labels cannot hold it, because nodes write those themselves.
  *
- * @param epoch at whose end it was; 0 for none
- * @param time of the block in which it was read
- * @param seats by the names of nodes
+ * @param epoch the epoch at whose end the election took place; 0 for none
+ * @param time the timestamp of the block at which it was read
+ * @param seats the election status by node name
  */
 public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
     public static final NodeSet NONE = new NodeSet(0, Instant.EPOCH, Map.of());
 
     private static final Seat UNKNOWN =
-            new Seat(Seat.State.NOT_ELECTED, 0, "it is not in the last node set that the zone has heard of");
+            new Seat(Seat.State.NOT_ELECTED, 0, "it is not in the last node set that the zone has read");
     private static final String EPOCH = ApiGroup.GROUP + "/epoch";
     private static final String TIME = ApiGroup.GROUP + "/block-time";
     private static final Pattern SEAT = Pattern.compile("(\\w+) (\\d+) (.*)");
@@ -37,7 +37,6 @@ public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
         return epoch == 0 ? Seat.WITHOUT_ELECTIONS : seats.getOrDefault(node, UNKNOWN);
     }
 
-    /** How many of the zone's nodes are elected. */
     public int elected() {
         return (int) seats.values().stream()
                 .filter(seat -> seat.state() == Seat.State.ELECTED)
@@ -45,8 +44,9 @@ public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
     }
 
     /**
-     * Whether the zone goes by what it has read, instead of this. Not by the word of a chain's node that is behind; and not when none of its nodes
-     * is elected: then rather the way to the chain has failed than every machine, and work has nowhere better to go.
+     * Whether a newly read result replaces this one. A result from a lagging chain node does not. Nor does one with no
+     * elected node: the path to the chain is likelier to have failed than every machine, and replicas would have
+     * nowhere to go.
      */
     public boolean yieldsTo(NodeSet read) {
         return !read.time.isBefore(time) && read.elected() > 0 && (read.epoch != epoch || !read.seats.equals(seats));
@@ -66,7 +66,7 @@ public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
                 .build();
     }
 
-    /** IllegalArgumentException for what {@link #toConfigMap} has not written. */
+    /** Parses the output of {@link #toConfigMap}. Throws IllegalArgumentException for anything else. */
     public static NodeSet from(ConfigMap configMap) {
         Map<String, String> annotations = configMap.getMetadata().getAnnotations();
         Map<String, Seat> seats = new HashMap<>();

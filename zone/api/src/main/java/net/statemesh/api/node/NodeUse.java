@@ -11,35 +11,34 @@ import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.StatusConditions;
 
 /**
- * What people want of a node. That says nothing of its {@link NodeLife}: what runs on a cordoned node gets its requests as before.
+ * A node's cordon and drain state. It is independent of {@link NodeLife}: replicas on a cordoned node still get
+ * requests.
  *
  * <pre>
  * spec.unschedulable   drained-by     Drained
- * not true             any            any       OPEN       annotations that kubectl uncordon left behind mean nothing
+ * not true             any            any       OPEN       annotations left by kubectl uncordon are ignored
  * true                 none, empty    any       CORDONED
- * true                 somebody       not True  DRAINING
- * true                 somebody       True      DRAINED
+ * true                 set            not True  DRAINING
+ * true                 set            True      DRAINED
  * </pre>
  *
- * @param cordonedBy for people; empty when nobody is known, or the node is open
- * @param drainedBy for people; empty when nobody wants its replicas moved away
+ * @param cordonedBy display text; empty if it is unknown or the node is open
+ * @param drainedBy display text; empty unless a drain was requested
  */
 public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
-    /** How far the node is on its way out of use. */
     public enum Stage {
-        /** New replicas may come. */
+        /** The node accepts new replicas. */
         OPEN,
-        /** No new replicas come; those that run there stay. */
+        /** The node accepts no new replicas, and running ones stay. */
         CORDONED,
-        /** Every replica is moved away. */
+        /** Replicas are being moved away. */
         DRAINING,
-        /** No replica is left, and none comes until the node is uncordoned. */
+        /** No replica is left, and none is scheduled until the node is uncordoned. */
         DRAINED
     }
 
     private static final NodeUse OPEN = new NodeUse(Stage.OPEN, "", "");
 
-    /** The row of the table that fits. */
     public static NodeUse of(Node node) {
         if (node.getSpec() == null || !Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
             return OPEN;
@@ -55,7 +54,6 @@ public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
                                 .orElse(""));
     }
 
-    /** The same of a node as the API server sent it. */
     public static NodeUse of(JsonNode node) {
         if (!node.at("/spec/unschedulable").asBoolean()) {
             return OPEN;
@@ -73,7 +71,6 @@ public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
         return new NodeUse(stage, cordonedBy, drainedBy);
     }
 
-    /** Whether new replicas may come. */
     public boolean isOpen() {
         return stage == Stage.OPEN;
     }

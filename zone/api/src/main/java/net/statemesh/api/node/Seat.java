@@ -6,20 +6,20 @@ import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 
 /**
- * What the chain has decided about a node. That says nothing of its {@link NodeLife} or its {@link NodeUse}.
+ * A node's election status, which is independent of its {@link NodeLife} and {@link NodeUse}.
  *
- * @param height of its Time Tower at the election
- * @param why for people, with the numbers that decided it
+ * @param height its Time Tower's height at the election
+ * @param why a human-readable explanation with the deciding numbers
  */
 public record Seat(State state, long height, String why) {
-    /** Of every node, in a zone that follows no chain or has had no election yet. */
+    /** The status of every node in a zone that has no chain or no election yet. */
     public static final Seat WITHOUT_ELECTIONS = new Seat(State.NO_ELECTIONS, 0, "the zone uses all its nodes");
 
-    /** Each is a reason of the node's condition {@code Elected}. */
+    /** Each state corresponds to a reason of the node condition {@code Elected}. */
     public enum State {
         NO_ELECTIONS(Reason.NO_ELECTIONS, "without elections"),
         ELECTED(Reason.NODE_ELECTED, "elected"),
-        /** No new replicas come; those that run there stay. */
+        /** The node accepts no new replicas, and running ones stay. */
         NOT_ELECTED(Reason.NODE_NOT_ELECTED, "not elected"),
         JAILED(Reason.NODE_JAILED, "jailed"),
         NO_TOWER(Reason.NO_TOWER, "without a tower");
@@ -42,17 +42,17 @@ public record Seat(State state, long height, String why) {
             return reason;
         }
 
-        /** What the node is, as in "node-1 is …". */
+        /** Returns the text that completes "node-1 is …". */
         public String words() {
             return words;
         }
 
-        /** Whether new replicas may come. */
+        /** Whether the node accepts new replicas. */
         public boolean takesWork() {
             return this == NO_ELECTIONS || this == ELECTED;
         }
 
-        /** Whether its replicas move away. */
+        /** Whether its replicas are moved away. */
         public boolean isExpelled() {
             return this == JAILED || this == NO_TOWER;
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a node is right now, read from its Node object by one rule for all: whether it is there, and what people want of it. */
+/** Derives a node's liveness, drain state and election status, so that all components agree on them. */
 @NullMarked
 package net.statemesh.api.node;
 

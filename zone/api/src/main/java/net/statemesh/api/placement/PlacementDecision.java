@@ -15,7 +15,7 @@ import net.statemesh.api.Annotations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduler's last decision about a replica, as its pod keeps it in {@link Annotations#DECISION}:
+ * The scheduler's latest decision for a replica, stored in the pod annotation {@link Annotations#DECISION}:
  *
  * <pre>
  * {"node":"n1", "fitting":2, "looked":3, "total":3,
@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  *  "preemption":{"node":"n3","victims":["team/batch-1"]}}
  * </pre>
  *
- * Pods outlive masters: a field may be added, and is then absent in what earlier ones wrote; none is renamed or taken away. Fields that
- * this version does not know are skipped.
+ * <p>Pods outlive master upgrades, so fields may be added but never renamed or removed. Readers tolerate missing and
+ * unknown fields.
  *
- * @param node the chosen one; empty when none fits
- * @param fitting nodes that would do, of those looked at
- * @param looked nodes that something was found out about
- * @param total nodes of the zone; 0 in decisions of the first masters, which told about every node
- * @param nodes what was found about each node that is told about, the best first
- * @param reasons every reason against a node, that of most nodes first
- * @param advice what would make it fit, when nothing does
- * @param preemption who makes room, when nothing fits
+ * @param node the chosen node; empty if none fits
+ * @param fitting how many of the evaluated nodes fit
+ * @param looked how many nodes were evaluated
+ * @param total the zone's node count; 0 in decisions of early versions, which listed every node
+ * @param nodes the results for the listed nodes, best first
+ * @param reasons all rejection reasons, the most frequent first
+ * @param advice changes that would make the replica fit, if no node does
+ * @param preemption the planned preemption, if no node fits
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PlacementDecision(
@@ -50,12 +50,12 @@ public record PlacementDecision(
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * One node.
+     * The result for one node.
      *
-     * @param total weighted mean of the scores, from 0 to 1; absent when the node was refused
+     * @param total the weighted mean of the scores, from 0 to 1; absent if the node was rejected
      * @param scores by name, from 0 to 1
-     * @param refused why the replica cannot be there; empty when it can
-     * @param filters which of them said so, one for each of {@code refused}; the first masters did not tell
+     * @param refused why the replica does not fit; empty if it fits
+     * @param filters the filter behind each entry of {@code refused}; empty in decisions of early versions
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -67,28 +67,26 @@ public record PlacementDecision(
             filters = list(filters);
         }
 
-        /** Of a node that would do. */
         public static Candidate fitting(double total, Map<String, Double> scores) {
             return new Candidate(total, scores, List.of(), List.of());
         }
 
-        /** Of a node where the replica cannot be. */
         public static Candidate refused(List<String> reasons, List<String> filters) {
             return new Candidate(null, Map.of(), reasons, filters);
         }
 
-        /** The filter behind the reason of this index; empty when it is not known. */
+        /** Returns the filter behind the reason at this index, or an empty string if it is unknown. */
         public String filter(int index) {
             return index < filters.size() ? filters.get(index) : "";
         }
     }
 
     /**
-     * How many nodes were refused for one reason.
+     * How many nodes were rejected for one reason.
      *
-     * @param alone those that were refused for nothing else
-     * @param nearest the node that came nearest; absent where that means nothing
-     * @param free how near it came, as in {@code 200m}
+     * @param alone how many of them failed for no other reason
+     * @param nearest the node that came closest to fitting, if that is meaningful
+     * @param free that node's free amount, such as {@code 200m}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -106,9 +104,9 @@ public record PlacementDecision(
     }
 
     /**
-     * Less important replicas end to make room.
+     * The preemption of lower-priority replicas on a node.
      *
-     * @param victims as {@code PROJECT/REPLICA}; none when those that make room are ending already
+     * @param victims as {@code PROJECT/REPLICA}; empty if they are already terminating
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Preemption(String node, List<String> victims) {
@@ -125,7 +123,7 @@ public record PlacementDecision(
         advice = list(advice);
     }
 
-    /** Reads the annotation; empty when nobody wrote one, or not so. */
+    /** Parses the annotation. Returns empty if it is missing or malformed. */
     public static Optional<PlacementDecision> parse(@Nullable String annotation) {
         try {
             return annotation == null || annotation.isBlank()
@@ -136,7 +134,6 @@ public record PlacementDecision(
         }
     }
 
-    /** The text of the annotation. */
     public String json() {
         try {
             return JSON.writeValueAsString(this);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Where a replica runs, and why not elsewhere: what the scheduler writes and everybody reads. */
+/** The scheduler's explanation of where a replica runs, and why other nodes were rejected. */
 @NullMarked
 package net.statemesh.api.placement;
 

@@ -11,7 +11,7 @@ public enum Profile {
     CLOUD,
     /** General-purpose nodes and the project's own. */
     HYBRID,
-    /** Nodes near people: lite and virtual ones too. */
+    /** Nodes close to users, including lite and virtual ones. */
     EDGE,
     /** Only the project's own nodes. */
     MYNODE

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
-/** Owns the namespace of the same name: an owner, a quota, and walls towards other projects. Cluster-scoped. */
+/** A cluster-scoped resource that owns the namespace of the same name, with an owner, a quota and network isolation. */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @ShortNames("proj")

@@ -3,7 +3,7 @@ package net.statemesh.api.project;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How a project is doing, in one word. */
+/** A one-word summary of a project's state. */
 public enum ProjectPhase {
     @JsonProperty("Pending")
     PENDING,

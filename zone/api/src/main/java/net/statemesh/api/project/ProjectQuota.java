@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.Quantity;
 import org.jspecify.annotations.Nullable;
 
-/** Upper bounds over everything in a project; what is absent is not bounded. */
+/** Upper limits for a whole project. An absent value means no limit. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProjectQuota(
@@ -43,7 +43,7 @@ public record ProjectQuota(
         this(cpu, memory, pods, applications, bandwidth, null);
     }
 
-    /** Without a bound on bandwidth. */
+    /** Creates a quota without limits on bandwidth and storage. */
     public ProjectQuota(
             @Nullable Quantity cpu, @Nullable Quantity memory, @Nullable Integer pods, @Nullable Integer applications) {
         this(cpu, memory, pods, applications, null);

@@ -10,10 +10,8 @@ import net.statemesh.api.application.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a customer wants of a project.
- *
- * @param highestPriority what its applications may ask for; it is the administrator who says who may take the room of others
- * @param owner wallet address or user name of the person who may work in it; absent: administrators only
+ * The desired state of a project. The administrator sets {@code highestPriority}, because it decides who may preempt
+ * others.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -8,7 +8,7 @@ import java.util.List;
 import net.statemesh.api.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** What the master observed last. */
+/** The observed state of a project. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProjectStatus(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The noun {@code Project}: a namespace with an owner, a quota and walls. */
+/** The Project resource: a namespace with an owner, a quota and network isolation. */
 @NullMarked
 package net.statemesh.api.project;
 

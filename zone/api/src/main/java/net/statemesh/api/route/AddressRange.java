@@ -6,16 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** IPv4 or IPv6 addresses that begin alike: {@code 192.0.2.0/24}, {@code 2001:db8::/32}, or one address. */
+/** An IPv4 or IPv6 CIDR range, such as {@code 192.0.2.0/24} or {@code 2001:db8::/32}, or a single address. */
 public record AddressRange(InetAddress first, int bits) {
-    /** Empty for any other text; no name is looked up. */
+    /** Returns empty for invalid text. Never resolves a name. */
     public static Optional<AddressRange> parse(String text) {
         String[] parts = text.split("/", 2);
         try {
             InetAddress address = InetAddress.ofLiteral(parts[0]);
             int all = address.getAddress().length * Byte.SIZE;
             int bits = parts.length == 1 ? all : Integer.parseInt(parts[1]);
-            // Java also takes 10.1 for an address, as 10.0.0.1
+            // Reject short forms, since Java reads 10.1 as 10.0.0.1.
             boolean isWhole = parts[0].contains(":") || parts[0].equals(address.getHostAddress());
             return isWhole && bits >= 0 && bits <= all
                     ? Optional.of(new AddressRange(address, bits))
@@ -25,7 +25,7 @@ public record AddressRange(InetAddress first, int bits) {
         }
     }
 
-    /** Of texts that were checked. */
+    /** Parses ranges that were already validated. */
     public static List<AddressRange> of(List<String> texts) {
         return texts.stream().map(text -> parse(text).orElseThrow()).toList();
     }

@@ -11,16 +11,16 @@ import net.statemesh.api.application.Absent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request must have beside its path. Values are compared as they are.
+ * Conditions on a request other than its path. Values must match exactly.
  *
- * @param headers by their names, which are kept in lower case
- * @param query the first value of each of these parameters, decoded
+ * @param headers by lower-case name
+ * @param query the required first value of each parameter, decoded
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RequestMatch(@Nullable String method, Map<String, String> headers, Map<String, String> query) {
     public static final RequestMatch ANY = new RequestMatch(null, Map.of(), Map.of());
 
-    /** As the Gateway API orders them. */
+    /** Follows the Gateway API's precedence. */
     public static final Comparator<RequestMatch> LEAST_SPECIFIC_FIRST = Comparator.<RequestMatch, Boolean>comparing(
                     match -> match.method != null)
             .thenComparingInt(match -> match.headers.size())

@@ -14,7 +14,10 @@ import java.util.Map;
 import net.statemesh.api.application.Absent;
 import org.jspecify.annotations.Nullable;
 
-/** What the router does to the traffic of one entrypoint. All is optional; {@code RuleValidation} says what fits which protocol. */
+/**
+ * The rules that the router applies to one entrypoint. All are optional, and {@code RuleValidation} checks which suit
+ * each protocol.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RouteRules(

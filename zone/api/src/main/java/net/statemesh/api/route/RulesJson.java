@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Rules as the text of an annotation. */
+/** Parses, writes and merges rules in their JSON annotation form. */
 public final class RulesJson {
-    /** A misspelt rule must not pass for none: it may be the one that keeps visitors out. */
+    /** Rejects unknown fields, because a misspelled rule may be one that restricts access. */
     private static final ObjectMapper STRICT = JsonMapper.builder()
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
                 private static final long serialVersionUID = 1;
@@ -43,12 +43,12 @@ public final class RulesJson {
 
     private RulesJson() {}
 
-    /** IllegalArgumentException says what is wrong. */
+    /** Throws IllegalArgumentException for invalid JSON. */
     public static RouteRules read(String json) {
         return read(json, RouteRules.class);
     }
 
-    /** The same for something that holds rules. */
+    /** Parses a type that contains rules. */
     public static <T> T read(String json, Class<T> type) {
         try {
             return Optional.ofNullable(STRICT.readValue(json, type))

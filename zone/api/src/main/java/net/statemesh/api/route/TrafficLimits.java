@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** How much each router lets through. What is counted are requests; for TCP connections, and for UDP datagrams. */
+/** Rate limits, enforced by each router separately. They count HTTP requests, TCP connections or UDP datagrams. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrafficLimits(

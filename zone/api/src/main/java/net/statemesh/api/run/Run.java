@@ -11,7 +11,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.application.Absent;
 import org.jspecify.annotations.Nullable;
 
-/** A command that is started once, in a container of its own, and never again. */
+/** A command that is started at most once, in its own container. */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @AdditionalPrinterColumn(
@@ -30,12 +30,12 @@ public class Run extends CustomResource<RunSpec, RunStatus> implements Namespace
 
     private static final long serialVersionUID = 1;
 
-    /** Such a pod may have the label of an application, and is none of its replicas. */
+    /** Whether the pod belongs to a run. Such a pod may have an application's label without being a replica. */
     public static boolean isPodOfOne(Pod pod) {
         return Absent.map(pod.getMetadata().getLabels()).containsKey(LABEL);
     }
 
-    /** Also before the master has said anything. */
+    /** Returns the status, or {@link RunStatus#NEW} if there is none yet. */
     public RunStatus state() {
         return Absent.or(getStatus(), RunStatus.NEW);
     }

@@ -3,7 +3,7 @@ package net.statemesh.api.run;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How far a run has come. */
+/** The lifecycle state of a run. */
 public enum RunPhase {
     @JsonProperty("Pending")
     PENDING,

@@ -20,7 +20,10 @@ import net.statemesh.api.application.Schedule;
 import net.statemesh.api.application.Task;
 import org.jspecify.annotations.Nullable;
 
-/** What is to run: an image, or the first container of an application, with its variables, files and secrets and behind its walls. */
+/**
+ * What a run executes: an image, or an application's first container with its variables, files, secrets and network
+ * policies.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RunSpec(
@@ -66,7 +69,7 @@ public record RunSpec(
         Long dueEpochSecond) {
     public static final String RELEASE = "release";
 
-    /** Of the year 9999. */
+    /** The end of the year 9999. */
     private static final long LAST_EPOCH_SECOND = 253_402_300_799L;
 
     public RunSpec {
@@ -77,7 +80,7 @@ public record RunSpec(
         cancelled = Absent.or(cancelled, false);
     }
 
-    /** One that the master starts for an application. */
+    /** Creates the spec of a run that the master starts for an application. */
     public static RunSpec of(String application, long release, Task task, String cause, @Nullable Instant due) {
         return new RunSpec(
                 application,

@@ -11,13 +11,8 @@ import net.statemesh.api.application.ReleaseFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a run fares. Once it is over, this never changes.
- *
- * @param reason one of {@link net.statemesh.api.Reason}: why it waits, or why it ended
- * @param since RFC 3339: since when phase and reason are these
- * @param pod absent until one was made
- * @param exitCode absent where the command has not ended by itself or by a signal
- * @param logLines what a command that failed printed last
+ * The observed state of a run, which is final once the run has finished. The reason is one of
+ * {@link net.statemesh.api.Reason}. The exit code is absent unless the command exited or was killed by a signal.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

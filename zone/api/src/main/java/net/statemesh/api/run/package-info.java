@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Commands that run once, to their end: by hand, by a schedule, or before a release. */
+/** The Run resource: a command that runs once, started manually, by a schedule, or before a release. */
 @NullMarked
 package net.statemesh.api.run;
 

@@ -9,18 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one router has counted since its last report, for applications that scale by requests or sleep. Each router keeps one key of the ConfigMap
- * {@value SystemNames#TRAFFIC_CONFIG_MAP}.
+ * One router's request rates for applications that scale by requests or to zero. Each router writes one key of the
+ * ConfigMap {@value net.statemesh.api.SystemNames#TRAFFIC_CONFIG_MAP}.
  *
- * @param number counts up, so that each report is a change: that is how the master sees that the router lives, whatever their clocks say
- * @param requestsPerSecond by {@code project/application}. One that is not named had no request; one with 0 had only requests that began earlier
- * @param partial whether applications with requests were left out for want of room
+ * @param number increases with each report, so that the master can tell that the router is alive without comparing
+ *     clocks
+ * @param requestsPerSecond by {@code project/application}; a missing application is idle, and one with 0 is active
+ *     but started no request in the last complete period
+ * @param partial whether active applications were omitted because of the size limit
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrafficReport(long number, Map<String, Double> requestsPerSecond, boolean partial) {
-    /** Between two reports, unless a quiet application gets a request. */
+    /** The report interval. A request for an idle application triggers an earlier report. */
     public static final Duration PERIOD = Duration.ofSeconds(5);
-    /** In one report. */
+    /** Per report. */
     public static final int MAX_APPLICATIONS = 2000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,7 +31,7 @@ public record TrafficReport(long number, Map<String, Double> requestsPerSecond, 
         requestsPerSecond = Map.copyOf(requestsPerSecond);
     }
 
-    /** Empty for a text that is no report. */
+    /** Returns empty for malformed text. */
     public static Optional<TrafficReport> parse(String text) {
         try {
             return Optional.ofNullable(JSON.readValue(text, TrafficReport.class));

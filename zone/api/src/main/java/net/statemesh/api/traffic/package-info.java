@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What routers tell the autoscaler. */
+/** The routers' reports to the autoscaler. */
 @NullMarked
 package net.statemesh.api.traffic;
 

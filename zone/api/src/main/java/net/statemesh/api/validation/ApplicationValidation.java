@@ -13,13 +13,13 @@ import net.statemesh.api.application.Priority;
 import net.statemesh.api.project.ProjectSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Rules over an application that span fields or objects. */
+/** Validates the application constraints that span fields or objects. */
 public final class ApplicationValidation {
     private final Violations violations = new Violations();
 
     private ApplicationValidation() {}
 
-    /** Everything that is wrong, in the order of the fields; empty when the application can be accepted. */
+    /** Returns all violations, or an empty list if the application is valid. */
     public static List<Violation> check(String name, ApplicationSpec spec, ZoneSettings zone, HostOwners owners) {
         ApplicationValidation validation = new ApplicationValidation();
         validation.name(name);
@@ -38,7 +38,7 @@ public final class ApplicationValidation {
         return validation.violations.list();
     }
 
-    /** Empty when an application with this spec can have so many. */
+    /** Returns a violation if the spec does not allow this many replicas. */
     public static Optional<Violation> ofReplicas(ApplicationSpec spec, int replicas) {
         return spec.volumes().isEmpty() || replicas <= 1
                 ? Optional.empty()
@@ -49,14 +49,14 @@ public final class ApplicationValidation {
                                 "0 or 1, because one replica at a time can write a volume; it fails over by itself. For more, deploy an application with a volume of its own for each"));
     }
 
-    /** What is wrong with {@code spec.autoscaling} alone. */
+    /** Validates only {@code spec.autoscaling}. */
     public static List<Violation> ofAutoscaling(ApplicationSpec spec) {
         Violations violations = new Violations();
         new AutoscalingValidation(violations).check(spec);
         return violations.list();
     }
 
-    /** An application whose priority is above what its project may have; empty when it may be so, or nothing is known of the project. */
+    /** Returns a violation if the priority exceeds the project's maximum. A null project allows any. */
     public static Optional<Violation> abovePriority(ApplicationSpec spec, @Nullable ProjectSpec project) {
         if (project == null
                 || spec.priority().value() <= project.highestPriority().value()) {

@@ -10,7 +10,7 @@ import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ContainerSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Autoscaling needs bounds that leave a choice, and something to go by. */
+/** Validates the bounds and targets of autoscaling. */
 final class AutoscalingValidation {
     private static final String FIELD = "spec.autoscaling";
 
@@ -54,8 +54,8 @@ final class AutoscalingValidation {
                     wanted.requestsPerSecond(),
                     "none without an entrypoint, because routers count the requests");
         }
-        share(spec, "cpu", wanted.cpuPercent(), ComputeResources.Amounts::cpu);
-        share(spec, "memory", wanted.memoryPercent(), ComputeResources.Amounts::memory);
+        percentTarget(spec, "cpu", wanted.cpuPercent(), ComputeResources.Amounts::cpu);
+        percentTarget(spec, "memory", wanted.memoryPercent(), ComputeResources.Amounts::memory);
         if (spec.placement() != null && spec.placement().gang() != null) {
             violations.add(
                     FIELD + ".maxReplicas",
@@ -64,7 +64,7 @@ final class AutoscalingValidation {
         }
     }
 
-    private void share(
+    private void percentTarget(
             ApplicationSpec spec,
             String resource,
             @Nullable Integer percent,
@@ -80,7 +80,7 @@ final class AutoscalingValidation {
                                     .anyMatch(amounts -> amounts != null && amount.apply(amounts) != null),
                     FIELD + "." + resource + "Percent",
                     percent,
-                    "a share of what is requested, so container '" + container.name() + "' needs resources.requests."
+                    "a percentage of the request, so container '" + container.name() + "' needs resources.requests."
                             + resource + " (apps deploy --" + resource + ")");
         }
     }

@@ -9,9 +9,9 @@ import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.ProbeSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Rules over one container. */
+/** Validates one container. */
 final class ContainerValidation {
-    /** {@code [host[:port]/]path[:tag][@digest]} after the grammar of the OCI distribution specification. */
+    /** {@code [host[:port]/]path[:tag][@digest]}, following the OCI distribution specification. */
     private static final Pattern IMAGE = Pattern.compile("([a-zA-Z0-9.-]+(:\\d{1,5})?/)?"
             + "[a-z0-9]+([._-]+[a-z0-9]+)*(/[a-z0-9]+([._-]+[a-z0-9]+)*)*"
             + "(:[A-Za-z0-9_][A-Za-z0-9._-]{0,127})?(@sha256:[0-9a-f]{64})?");
@@ -45,7 +45,7 @@ final class ContainerValidation {
         identity(field, container);
         environment(field, container);
         resources.check(field + ".resources", container.resources());
-        String none = "nothing: an init container runs to its end before others start";
+        String none = "nothing: an init container runs to completion before others start";
         violations.require(container.ports().isEmpty(), field + ".ports", container.ports(), none);
         violations.require(container.readinessProbe() == null, field + ".readinessProbe", "given", none);
         violations.require(container.livenessProbe() == null, field + ".livenessProbe", "given", none);

@@ -12,7 +12,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.route.RulesJson;
 
-/** Rules over the entrypoints of an application. */
+/** Validates the entrypoints of an application. */
 record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSettings zone, HostOwners owners) {
     void check() {
         Violations.Unique routes = violations.new Unique("a host, path and pathType that no other entrypoint has");
@@ -85,14 +85,14 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
                         || (!isHttp && (!isUdp || entrypoint.proxyProtocol() == Entrypoint.ProxyProtocol.V2)),
                 field + ".proxyProtocol",
                 entrypoint.proxyProtocol(),
-                isHttp ? "none: over HTTP, replicas get X-Forwarded-For" : "V2: only that can stand before a datagram");
+                isHttp ? "none: over HTTP, replicas get X-Forwarded-For" : "V2: only that version supports UDP");
         violations.require(
-                !isUdp || entrypoint.host() == null, field + ".host", entrypoint.host(), "none: UDP goes by port");
+                !isUdp || entrypoint.host() == null, field + ".host", entrypoint.host(), "none: UDP is routed by port");
         violations.require(
                 !isUdp || !zone.edge().udpPorts().isEmpty(),
                 field + ".protocol",
                 protocol.word(),
-                "another one: this zone has no ports for UDP; its administrator gives it some with --udp-ports");
+                "another one: this zone has no UDP ports; its administrator can add them with --udp-ports");
         violations.require(
                 earlier.stream()
                         .filter(other -> !isHttp || other.speaks() != protocol)

@@ -4,13 +4,13 @@ package net.statemesh.api.validation;
 import java.util.Optional;
 import net.statemesh.api.application.Entrypoint;
 
-/** Who holds a host, or a path of it, already. */
+/** Looks up the current holder of a host or path. */
 @FunctionalInterface
 public interface HostOwners {
-    /** Knows of none: what a client uses that cannot see other projects. */
+    /** Reports no holders, for clients that cannot see other projects. */
     HostOwners UNKNOWN = host -> Optional.empty();
 
-    /** Name of the project, other than the asking one, whose application holds the host. */
+    /** Returns the name of another project whose application holds the host. */
     Optional<String> otherProjectWith(String host);
 
     /** Whether the host is reserved for the buckets of another project. */
@@ -18,7 +18,7 @@ public interface HostOwners {
         return false;
     }
 
-    /** Name of the application of the same project that gets the requests for this host and path instead. */
+    /** Returns the other application of this project that already holds the entrypoint's host and path. */
     default Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return Optional.empty();
     }

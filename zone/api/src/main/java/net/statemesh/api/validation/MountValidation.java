@@ -16,7 +16,7 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.volume.VolumeNames;
 
-/** Rules over the volumes, files, secrets and scratch folders of an application. */
+/** Validates the mounts of an application. */
 final class MountValidation {
     private final Violations violations;
     private final Map<String, String> taken = new LinkedHashMap<>();
@@ -86,16 +86,16 @@ final class MountValidation {
                 bytes <= Mounts.MAX_FILES_BYTES,
                 "spec.files",
                 bytes + " bytes",
-                "at most " + Mounts.MAX_FILES_BYTES + " together; more belongs into the image or onto a volume");
+                "at most " + Mounts.MAX_FILES_BYTES + " together; put larger files in the image or on a volume");
     }
 
-    /** @param isClosed whether nothing can be mounted below it */
+    /** Checks a mount path for conflicts. If {@code isClosed} is set, nothing may be mounted below it. */
     private void path(String field, String path, boolean isClosed) {
         violations.require(
                 isPlain(path),
                 field + ".path",
                 path,
-                "an absolute path below /, without ':', '.', '..' or a '/' at its end");
+                "an absolute path below /, without ':', '.', '..' or a trailing '/'");
         taken.forEach((other, owner) -> violations.require(
                 !(other.equals(path)
                         || (closed.contains(other) && path.startsWith(other + "/"))

@@ -10,7 +10,7 @@ import net.statemesh.api.application.Placement.Neighbour;
 import net.statemesh.api.application.Placement.Spread;
 import org.jspecify.annotations.Nullable;
 
-/** Rules over where replicas go. */
+/** Validates placement rules. */
 final class PlacementValidation {
     private static final String DOMAINS = "Node, Operator, Zone or Region";
 
@@ -82,7 +82,7 @@ final class PlacementValidation {
         }
     }
 
-    /** Whether the same {@code inner} domain means the same {@code outer} one. */
+    /** Whether nodes that share an {@code inner} domain always share the {@code outer} one. */
     private static boolean isInside(Domain inner, Domain outer) {
         return inner == outer || inner == Domain.NODE || (inner == Domain.ZONE && outer == Domain.REGION);
     }

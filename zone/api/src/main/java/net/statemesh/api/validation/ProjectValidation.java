@@ -7,16 +7,16 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.volume.VolumeNames;
 
-/** Rules over a project that its schema cannot express. */
+/** Validates the project constraints that the schema cannot express. */
 public final class ProjectValidation {
-    /** What nodes take. */
+    /** The bandwidth range that nodes accept. */
     private static final long LEAST_BITS_PER_SECOND = 1_000;
 
     private static final long MOST_BITS_PER_SECOND = 1_000_000_000_000_000L;
 
     private ProjectValidation() {}
 
-    /** Everything that is wrong; empty when the project can be accepted. */
+    /** Returns all violations, or an empty list if the project is valid. */
     public static List<Violation> check(ProjectSpec spec) {
         Violations violations = new Violations();
         if (spec.quota() != null) {
@@ -35,7 +35,7 @@ public final class ProjectValidation {
                     bandwidth == null || isWithin(bandwidth, LEAST_BITS_PER_SECOND, MOST_BITS_PER_SECOND),
                     "spec.quota.bandwidth",
                     bandwidth,
-                    "bits a second from 1k to 1P, as in 100M");
+                    "bits per second from 1k to 1P, as in 100M");
         }
         return violations.list();
     }

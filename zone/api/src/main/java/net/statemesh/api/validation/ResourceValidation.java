@@ -12,23 +12,23 @@ import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ComputeResources.Amounts;
 import org.jspecify.annotations.Nullable;
 
-/** Rules over requests and limits. */
+/** Validates resource requests and limits. */
 final class ResourceValidation {
-    /** The most that a Linux kernel is built for. */
+    /** The most CPUs that a Linux kernel supports. */
     private static final long MAX_CPU_MILLIS = 8192_000;
-    /** Below it the process that starts a container is ended before the container's own starts (Docker's lower bound, too). */
+    /** With less, the runtime is killed before the container's process starts. Docker has the same minimum. */
     private static final long MIN_MEMORY_LIMIT_BYTES = 6 << 20;
-    /** Nothing smaller than a page is ever used, or reserved. */
+    /** One page, the smallest unit of allocation. */
     private static final long MIN_MEMORY_REQUEST_BYTES = 4 << 10;
 
     private static final Quantity NOTHING = new Quantity("0");
 
-    /** Amounts as people write them to other tools: 512m, 512MB, 1g, 512. */
+    /** Amounts in the syntax of other tools: 512m, 512MB, 1g, 512. */
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("([0-9]+(?:\\.[0-9]+)?) ?([kKmMgGtT]?)[iI]?[bB]?");
 
     private final Violations violations;
 
-    /** Which amounts of a resource containers can run with, both bounds included. */
+    /** The usable amounts of a resource, with inclusive bounds. */
     private record Range(ToLongFunction<Quantity> amount, long least, long most) {
         static final Range CPU = new Range(Quantities::cpuMillis, 1, MAX_CPU_MILLIS);
         static final Range MEMORY_REQUEST = new Range(Quantities::bytes, MIN_MEMORY_REQUEST_BYTES, Long.MAX_VALUE);
@@ -39,7 +39,7 @@ final class ResourceValidation {
                 long value = amount.applyAsLong(quantity);
                 return value >= least && value <= most;
             } catch (IllegalArgumentException e) {
-                return false; // no quantity at all
+                return false; // malformed
             }
         }
 
@@ -55,7 +55,7 @@ final class ResourceValidation {
                     + (given.toString().endsWith("m") ? " (m stands for thousandths)" : "");
         }
 
-        /** Where no unit was given, megabytes. */
+        /** Guesses the intended amount for the error message. A bare number means MiB. */
         private static Optional<Quantity> meant(String typed) {
             Matcher parts = NUMBER_AND_UNIT.matcher(typed);
             if (!parts.matches()) {
@@ -80,7 +80,7 @@ final class ResourceValidation {
         pair(field, "memory", requests.memory(), limits.memory(), Range.MEMORY_REQUEST, Range.MEMORY_LIMIT);
     }
 
-    /** Memory for a whole project: none at all, or what at least one container runs with. */
+    /** Checks a project's memory quota, which must be 0 or enough for one container. */
     void quota(String field, @Nullable Quantity memory) {
         if (!NOTHING.equals(memory)) {
             fits(field, memory, Range.MEMORY_LIMIT);

@@ -24,11 +24,11 @@ import net.statemesh.api.route.RulesJson;
 import net.statemesh.api.route.TrafficLimits;
 import org.jspecify.annotations.Nullable;
 
-/** What has to hold for {@link RouteRules}. Routers ask too: they write these texts into messages. */
+/** Validates {@link RouteRules}. Routers validate too, because they write these values into HTTP messages. */
 public final class RuleValidation {
-    /** Of all rules of an application, as JSON: every router keeps them. */
+    /** The limit on an application's rules as JSON, which every router keeps in memory. */
     public static final int MAX_CHARS = 64 << 10;
-    /** Of the lines that rules add to one request or answer. */
+    /** The limit on the header lines that rules add to one request or response. */
     public static final int MAX_HEADER_CHARS = 8 << 10;
 
     private static final Pattern TOKEN = Pattern.compile("[-!#$%&'*+.^_`|~0-9A-Za-z]{1,64}");
@@ -38,27 +38,27 @@ public final class RuleValidation {
     private static final Pattern TARGET = Pattern.compile("(https?://[^/]|/(?![/\\\\]))[!-~&&[^?#]]{0,1023}");
     private static final Pattern ORIGIN = Pattern.compile("\\*|[a-z][-a-z0-9+.]*://(\\*\\.)?[-a-z0-9._]+(:\\d+)?");
     private static final Pattern PAGE = Pattern.compile("[45](\\d\\d|xx)|" + RouteRules.MAINTENANCE);
-    /** A higher cost would keep a router busy for seconds. */
+    /** A bcrypt cost above 12 would keep a router busy for seconds. */
     private static final Pattern USER =
             Pattern.compile("[!-~&&[^:]]{1,64}:\\$2[aby]\\$(0[4-9]|1[0-2])\\$[./A-Za-z0-9]{53}");
-    /** They frame a message, or are the router's word. */
+    /** Headers that frame a message or are set by the router. */
     private static final Pattern RESERVED = Pattern.compile(
             "content-length|transfer-encoding|connection|keep-alive|proxy-connection|te|trailer|upgrade|expect"
                     + "|x-request-id|x-forwarded-(for|proto|host|port|user|client-subject)",
             Pattern.CASE_INSENSITIVE);
 
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
-    private static final List<String> OF_ALL = List.of("public", "allowFrom", "limits", "timeoutSeconds");
+    private static final List<String> FOR_ALL_PROTOCOLS = List.of("public", "allowFrom", "limits", "timeoutSeconds");
 
     private final Violations violations = new Violations();
 
     private RuleValidation() {}
 
-    /** All that is wrong; {@code field} is where the rules stand. */
+    /** Returns all violations. {@code field} is the path of the rules in their object. */
     public static List<Violation> check(String field, RouteRules rules, Entrypoint.Protocol protocol) {
         RuleValidation validation = new RuleValidation();
         validation.fit(field, rules, protocol);
-        validation.visitors(field, rules);
+        validation.guards(field, rules);
         validation.numbers(field, rules);
         validation.headers(field + ".requestHeaders", rules.requestHeaders());
         validation.headers(field + ".responseHeaders", rules.responseHeaders());
@@ -67,7 +67,7 @@ public final class RuleValidation {
         return validation.violations.list();
     }
 
-    /** IllegalArgumentException with the first thing that is wrong. */
+    /** Throws IllegalArgumentException for the first violation. */
     public static void require(RouteRules rules, Entrypoint.Protocol protocol) {
         List<Violation> wrong = check("rules", rules, protocol);
         if (!wrong.isEmpty()) {
@@ -78,7 +78,7 @@ public final class RuleValidation {
     private void fit(String field, RouteRules rules, Entrypoint.Protocol protocol) {
         for (Map.Entry<String, JsonNode> rule : RulesJson.tree(rules).properties()) {
             String name = rule.getKey();
-            boolean fits = OF_ALL.contains(name)
+            boolean fits = FOR_ALL_PROTOCOLS.contains(name)
                     || switch (protocol) {
                         case HTTP -> !name.equals("maxAmplification");
                         case TCP -> name.equals("clientAuthority");
@@ -89,7 +89,7 @@ public final class RuleValidation {
         }
     }
 
-    private void visitors(String field, RouteRules rules) {
+    private void guards(String field, RouteRules rules) {
         for (String range : rules.allowFrom()) {
             violations.require(
                     AddressRange.parse(range).isPresent(),
@@ -98,7 +98,7 @@ public final class RuleValidation {
                     "an address, or a range such as 192.0.2.0/24 or 2001:db8::/32");
         }
         for (int i = 0; i < rules.basicAuth().size(); i++) {
-            // what is wrong here may be a password
+            // Do not echo the value, which may be a plain password.
             violations.require(
                     USER.matcher(rules.basicAuth().get(i)).matches(),
                     field + ".basicAuth[" + i + "]",
@@ -115,7 +115,7 @@ public final class RuleValidation {
                 "certificates in PEM form, and no key");
     }
 
-    /** None where the text is anything else. */
+    /** Parses PEM CA certificates. Returns an empty list for invalid input. */
     public static List<X509Certificate> authorities(String pem) {
         try {
             return CertificateFactory.getInstance("X.509")
@@ -148,7 +148,7 @@ public final class RuleValidation {
                     limits.burst() == null || limits.perSecond() != null || limits.perMinute() != null,
                     at + "burst",
                     limits.burst(),
-                    "a burst beside perSecond or perMinute");
+                    "a burst together with perSecond or perMinute");
         }
     }
 
@@ -181,7 +181,7 @@ public final class RuleValidation {
                         <= 1,
                 field,
                 "Host",
-                "one of that name");
+                "a single Host header");
         int chars = 0;
         for (Map<String, String> lines : List.of(rules.set(), rules.add())) {
             for (Map.Entry<String, String> line : lines.entrySet()) {

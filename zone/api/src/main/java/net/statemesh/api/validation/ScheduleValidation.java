@@ -9,9 +9,9 @@ import java.util.Optional;
 import net.statemesh.api.application.Schedule;
 import net.statemesh.cron.Cron;
 
-/** Rules over the schedules of an application. */
+/** Validates the schedules of an application. */
 record ScheduleValidation(Violations violations) {
-    /** Runs are named by their minute. */
+    /** Runs are named after their minute, so two cannot share one. */
     private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
 
     void check(List<Schedule> schedules) {

@@ -4,11 +4,10 @@ package net.statemesh.api.validation;
 import net.statemesh.api.Reason;
 
 /**
- * One field that cannot be accepted.
+ * One invalid field.
  *
- * @param field path, for example {@code spec.containers[0].ports[1].port}
- * @param value what was given
- * @param accepted what would be accepted
+ * @param field its path, for example {@code spec.containers[0].ports[1].port}
+ * @param accepted a description of the valid values
  * @param reason one of {@link Reason}
  */
 public record Violation(String field, String value, String accepted, String reason) {
@@ -16,7 +15,6 @@ public record Violation(String field, String value, String accepted, String reas
         this(field, value, accepted, Reason.INVALID);
     }
 
-    /** One sentence: field, value, accepted. */
     public String sentence() {
         return field + " is " + (value.isEmpty() ? "empty" : "'" + value + "'") + ": the accepted value is " + accepted;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects violations in the order of the fields. */
+/** Collects violations in the order in which they are found. */
 final class Violations {
     private final List<Violation> found = new ArrayList<>();
 
@@ -25,7 +25,7 @@ final class Violations {
         }
     }
 
-    /** Whether the value is there; otherwise a violation. */
+    /** Adds a violation for a null or empty value. Returns whether it is not null. */
     boolean present(@Nullable Object value, String field, String accepted) {
         require(value != null && !value.toString().isEmpty(), field, value, accepted);
         return value != null;
@@ -35,7 +35,7 @@ final class Violations {
         return List.copyOf(found);
     }
 
-    /** Reports each value that was seen before. */
+    /** Reports duplicate values. */
     final class Unique {
         private final Set<Object> seen = new HashSet<>();
         private final String accepted;

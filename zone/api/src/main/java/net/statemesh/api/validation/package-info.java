@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What an API server's OpenAPI validation cannot express; the same answer in the CLI, before it sends, and in the master. */
+/** Validation that OpenAPI schemas cannot express. The CLI and the master share it, so they give the same result. */
 @NullMarked
 package net.statemesh.api.validation;
 

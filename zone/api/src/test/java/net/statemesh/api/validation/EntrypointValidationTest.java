@@ -44,7 +44,7 @@ class EntrypointValidationTest {
             {pages: {'200': 'fine'}}                                | a status from 400
             {limits: {perSecond: 0}}                                | 1 to 1000000
             {limits: {perSecond: 1, perMinute: 5}}                  | one of perSecond and perMinute
-            {limits: {burst: 5}}                                    | a burst beside
+            {limits: {burst: 5}}                                    | a burst together with
             {maxAmplification: 5}                                   | works with the protocol HTTP
             """)
     void ruleIsRefusedWithWhatIsAccepted(String rules, String words) {
