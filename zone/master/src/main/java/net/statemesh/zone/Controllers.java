@@ -52,19 +52,19 @@ import net.statemesh.zone.workload.NodeNews;
 import net.statemesh.zone.workload.WorkloadController;
 import net.statemesh.zone.workload.WorkloadTriggers;
 
-/** All that decides and acts while a master leads. */
+/** The controllers and the scheduler, which run for one term of leadership. */
 final class Controllers implements AutoCloseable {
-    /** Somebody may delete it; then routers that start wait for the next one. */
-    private static final Duration AUTHORITY_LOOKS = Duration.ofSeconds(10);
+    /** How often the public CA is recreated if it was deleted. Routers that start meanwhile wait for it. */
+    private static final Duration CA_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final Parts parts = new Parts();
 
     private Controllers() {}
 
     /**
-     * Starts at once, on what the view shows by then.
+     * Starts all controllers on the current content of the view.
      *
-     * @param guarded sends no write while this master does not lead
+     * @param guarded a client that writes only while this master leads
      */
     static Controllers start(KubernetesClient guarded, MasterConfig config, MasterView view, Clock clock) {
         Controllers controllers = new Controllers();
@@ -77,7 +77,7 @@ final class Controllers implements AutoCloseable {
         }
     }
 
-    /** The order matters: who is told of changes exists before who tells. */
+    /** Starts each listener before the components that notify it. */
     private void startAll(KubernetesClient guarded, MasterConfig config, MasterView view, Clock clock) {
         ZoneCache cache = view.cache();
         EventRecorder events = parts.keep(new EventRecorder(guarded, config.identity(), clock));
@@ -93,7 +93,7 @@ final class Controllers implements AutoCloseable {
                     workloads.nodeChanged(node);
                 }
                 : view.triggers()::nodeChanged;
-        BiConsumer<ObjectKey, Duration> lookAfter = (owner, delay) -> WorkloadKey.ofOwner(owner)
+        BiConsumer<ObjectKey, Duration> requeueAfter = (owner, delay) -> WorkloadKey.ofOwner(owner)
                 .ifPresentOrElse(
                         workload -> workloads.addAfter(workload, delay),
                         () -> view.applications().addAfter(owner, delay));
@@ -123,14 +123,14 @@ final class Controllers implements AutoCloseable {
             parts.keep(new SeatMarks(guarded, cache, seats, events, clock));
         }
         Evacuation evacuation = parts.keep(
-                new Evacuation(cache, seats, owners, owner -> lookAfter.accept(owner, Duration.ZERO), clock));
+                new Evacuation(cache, seats, owners, owner -> requeueAfter.accept(owner, Duration.ZERO), clock));
         DrainedNodes drained = new DrainedNodes(cache, others, nodeChanged);
         NodeNews news = new NodeNews(
                 nodes::life,
                 node -> health.filter(protocol -> protocol.isFenced(node)).isPresent(),
                 (owner, node) -> drained.by(node).or(() -> evacuation.by(owner, node)),
                 seats::of);
-        Replacements replacements = new Replacements(cache, nodes::life, events, owners, lookAfter, clock);
+        Replacements replacements = new Replacements(cache, nodes::life, events, owners, requeueAfter, clock);
         parts.keep(new ApplicationController(
                 guarded,
                 cache,
@@ -160,11 +160,11 @@ final class Controllers implements AutoCloseable {
         parts.keep(new FileSystemController(guarded, cache, config.images()));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
-            // a rehearsal has none
+            // A rehearsal has no settings.
             if (view.settings().first().isDone()) {
                 authority.ensure(view.settings().get());
             }
-            return AUTHORITY_LOOKS;
+            return CA_CHECK_INTERVAL;
         }));
         SchedulingController scheduler = parts.keep(new SchedulingController(
                 cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads));

@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The master of a zone: controllers and scheduler over one API server. Of several masters one leads and acts; the others keep their view
- * of the zone warm, so that the next one acts at once.
+ * The master of a zone, which runs the controllers and the scheduler. Only the elected leader acts. Followers keep
+ * their caches synced so that they can take over immediately.
  */
 public final class Master implements AutoCloseable {
-    /** What happened is read, and written down, when what a new leader found undone has been decided. */
-    private static final Duration FIRST_THINGS_FIRST = Duration.ofSeconds(2);
+    /** A new leader delays the history controller by this long, so that pending work goes first. */
+    private static final Duration HISTORY_DELAY = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
@@ -41,8 +41,8 @@ public final class Master implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> standing = new CompletableFuture<>();
     private final Parts parts = new Parts();
-    private final Thread life;
-    /** Label selector of the nodes that are the zone's, as its settings said last. */
+    private final Thread mainThread;
+    /** The label selector of the zone's nodes, from the latest settings. */
     private String nodes = "";
 
     private volatile @Nullable MasterView view;
@@ -52,38 +52,41 @@ public final class Master implements AutoCloseable {
     private Master(KubernetesClient client, MasterConfig config) {
         this.client = client;
         this.config = config;
-        this.life = Thread.ofVirtual().name("master").unstarted(this::run);
+        this.mainThread = Thread.ofVirtual().name("master").unstarted(this::run);
     }
 
     /**
-     * Starts in the background: controllers act once they have seen the whole zone and this master leads, however long the API server
-     * stays away. The caller closes the client.
+     * Starts a master in the background. Controllers start once the cache is synced and this master leads, however long
+     * the API server is unavailable. The caller closes the client.
      */
     public static Master start(KubernetesClient client, MasterConfig config) {
         Master master = new Master(client, config);
-        master.life.start();
+        master.mainThread.start();
         return master;
     }
 
-    /** Completes when this master leads for the first time and every controller works. */
+    /** Completes when this master first leads and all controllers run. */
     public CompletableFuture<Void> ready() {
         return ready.copy();
     }
 
-    /** Completes when this master has seen the zone and could lead. */
+    /** Completes when the cache is synced and this master stands for election. */
     public CompletableFuture<Void> standing() {
         return standing.copy();
     }
 
-    /** Whether it could still lead; an API server that is away does not end that, a thread that hangs does. */
+    /**
+     * Returns whether this master could still lead. A hung thread makes this false, but an unavailable API server does
+     * not.
+     */
     public boolean isAlive() {
         LeaderElection running = election;
-        return life.isAlive() && (running == null || running.isAlive());
+        return mainThread.isAlive() && (running == null || running.isAlive());
     }
 
-    /** What it sees of its zone, for Prometheus. */
+    /** Returns the zone's Prometheus metrics. */
     public MeterBinder figures() {
-        return new MasterFigures(this::leads, () -> view);
+        return new MasterMetrics(this::leads, () -> view);
     }
 
     /** All pods of the zone from the master's cache, or empty until it is filled. The caller must not change them. */
@@ -97,7 +100,7 @@ public final class Master implements AutoCloseable {
         return running != null && running.leadership().mayAct();
     }
 
-    /** One term after the other. A start that fails leaves nothing running and is tried again: nobody else would lead. */
+    /** Runs one term after another. A failed start is cleaned up and retried, because there may be no other master. */
     private void run() {
         int failuresInARow = 0;
         while (!closed) {
@@ -109,16 +112,16 @@ public final class Master implements AutoCloseable {
                     Thread.sleep(pause);
                 }
             } catch (InterruptedException e) {
-                LOG.info("master={} is interrupted: it is closed, or the zone has other nodes", config.candidate());
+                LOG.info("master={} was interrupted: it is closing, or the zone's node selector changed", config.candidate());
             }
         }
         ready.completeExceptionally(new CancellationException("closed"));
     }
 
-    /** Sees the zone, waits until it leads, acts until it does not; gives whether all that went as it should. */
+    /** Syncs the cache, waits for leadership, and runs the controllers until it ends. Returns false on failure. */
     private boolean term() throws InterruptedException {
         try {
-            MasterView view = parts.keep(MasterView.over(client, clock, nodes, life::interrupt));
+            MasterView view = parts.keep(MasterView.over(client, clock, nodes, mainThread::interrupt));
             view.cache().start().get();
             this.view = view;
             ZoneSettings zone = awaitSettings(view.settings());
@@ -139,7 +142,7 @@ public final class Master implements AutoCloseable {
             act(guarded, view);
             LOG.info("master={} works for zone={} term={}", config.candidate(), zone.name(), term);
             ready.complete(null);
-            if (!leadership.awaitEnd(term, FIRST_THINGS_FIRST)) {
+            if (!leadership.awaitEnd(term, HISTORY_DELAY)) {
                 keepHistory(guarded, view);
                 leadership.awaitEnd(term);
             }
@@ -153,7 +156,7 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    /** Only who has seen the zone stands: a leader that does not know it would hold up the others. */
+    /** Joins the election. The cache must be synced first, or this master could hold the Lease without acting. */
     private synchronized Leadership stand() {
         LeaderElection running = election;
         if (running == null) {
@@ -163,7 +166,7 @@ public final class Master implements AutoCloseable {
         return running.leadership();
     }
 
-    /** A first request makes the connection that a new leader would otherwise wait for. */
+    /** Opens the client's connection in advance, so that a new leader does not wait for it. */
     private static KubernetesClient warm(KubernetesClient guarded) {
         try {
             guarded.configMaps()
@@ -180,7 +183,7 @@ public final class Master implements AutoCloseable {
         try {
             Rehearsal.run(guarded, zone, clock);
         } catch (RuntimeException e) {
-            LOG.warn("master={} could not rehearse: its first decisions will be slow", config.candidate(), e);
+            LOG.warn("master={} could not warm up: its first decisions will be slow", config.candidate(), e);
         }
     }
 
@@ -208,7 +211,10 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    /** Lets writes in progress end, then lets go of the zone. Pods go on running; the next leader goes on from what the API server holds. */
+    /**
+     * Waits for writes in progress, then releases the Lease. Pods keep running, and the next leader continues from the
+     * API server's state.
+     */
     @Override
     public void close() {
         LeaderElection left = end();
@@ -218,7 +224,7 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    /** As if the process had been killed: nothing is let go, and the next leader has to wait. */
+    /** Stops as if the process had been killed: the next leader must wait for the Lease to expire. */
     void abandon() {
         LeaderElection left = end();
         if (left != null) {
@@ -229,16 +235,16 @@ public final class Master implements AutoCloseable {
 
     private @Nullable LeaderElection end() {
         closed = true;
-        life.interrupt();
+        mainThread.interrupt();
         synchronized (this) {
             return election;
         }
     }
 
-    /** Its parts are closed when a life ends; each of them within a bounded time. */
+    /** Waits for the main thread, which closes each component within a bounded time. */
     private void awaitEnd() {
         try {
-            life.join();
+            mainThread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -9,14 +9,15 @@ import net.statemesh.zone.image.ServiceImages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a master runs.
+ * The configuration of a master.
  *
- * @param identity who acts, in events and conditions, for example {@code statemesh:master}
- * @param candidate this master in the election of the leader: no other process, also no earlier one that may still run, has this name
- * @param health UDP address at which nodes reach this master with heartbeats; without one, only leases tell how nodes are
- * @param members image with which a pod beside each kubelet sends heartbeats; without one, only StateMesh's own agents do
- * @param onlyScheduler whether nobody else in this cluster places pods, so that this master takes those of Kubernetes' default scheduler too
- * @param chain how it asks the chain that the zone's settings name; without one, it knows no elections
+ * @param identity the actor in Events and conditions, for example {@code statemesh:master}
+ * @param candidate the name in the leader election, unique among all processes that may still run
+ * @param health the UDP address for node heartbeats; if null, only Leases show node health
+ * @param members the image of the health member pod beside each kubelet; if null, only StateMesh's agents send
+ *     heartbeats
+ * @param onlyScheduler whether this master also schedules the pods of Kubernetes' default scheduler
+ * @param chain reads node elections from the zone's chain; if null, there are none
  * @param images the images of the services that the zone runs for projects
  */
 public record MasterConfig(
@@ -35,7 +36,6 @@ public record MasterConfig(
         }
     }
 
-    /** Without service images. */
     public MasterConfig(
             String identity,
             String candidate,
@@ -46,7 +46,6 @@ public record MasterConfig(
         this(identity, candidate, health, members, onlyScheduler, chain, ServiceImages.NONE);
     }
 
-    /** Without elections. */
     public MasterConfig(
             String identity,
             String candidate,
@@ -56,33 +55,28 @@ public record MasterConfig(
         this(identity, candidate, health, members, onlyScheduler, null);
     }
 
-    /** Beside a scheduler of Kubernetes. */
     public MasterConfig(
             String identity, String candidate, @Nullable InetSocketAddress health, @Nullable String members) {
         this(identity, candidate, health, members, false);
     }
 
-    /** Without pods beside kubelets. */
     public MasterConfig(String identity, String candidate, @Nullable InetSocketAddress health) {
         this(identity, candidate, health, null);
     }
 
-    /** The same, where no other scheduler runs. */
     public MasterConfig asOnlyScheduler() {
         return new MasterConfig(identity, candidate, health, members, true, chain, images);
     }
 
-    /** The same, with a way to the chain. */
     public MasterConfig following(NodeSetSource source) {
         return new MasterConfig(identity, candidate, health, members, onlyScheduler, source, images);
     }
 
-    /** The same, with a source of service images. */
     public MasterConfig providing(ServiceImages source) {
         return new MasterConfig(identity, candidate, health, members, onlyScheduler, chain, source);
     }
 
-    /** For a master beside which others may run, without an address for heartbeats. */
+    /** Returns a configuration with a random candidate name and no heartbeat address. */
     public static MasterConfig oneOfSeveral(String identity) {
         return new MasterConfig(identity, "master-" + UUID.randomUUID(), null);
     }

@@ -12,10 +12,10 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
 
 /**
- * What a master sees of its zone, whether it leads or not.
+ * The caches and the application queue, which a master keeps whether or not it leads.
  *
- * @param workloads started on the own engine alone
- * @param applications those that are worth a look, once {@code triggers} are registered
+ * @param workloads started only if the master runs Kubernetes workloads
+ * @param applications the applications to reconcile, filled once {@code triggers} are registered
  */
 record MasterView(
         ZoneCache cache,
@@ -26,10 +26,10 @@ record MasterView(
         WorkQueue<ObjectKey> applications)
         implements AutoCloseable {
     /**
-     * Sees nothing before its cache is started.
+     * Creates a view, which is empty until its cache is started.
      *
-     * @param nodes label selector of the nodes that it sees
-     * @param otherNodes called when the zone's settings choose others from now on: then another view is needed
+     * @param nodes the label selector of the zone's nodes
+     * @param otherNodes called when the settings change that selector, which requires a new view
      */
     static MasterView over(KubernetesClient client, Clock clock, String nodes, Runnable otherNodes) {
         WorkQueue<ObjectKey> applications = new WorkQueue<>();

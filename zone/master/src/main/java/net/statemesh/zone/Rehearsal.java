@@ -33,8 +33,8 @@ import net.statemesh.zone.scheduler.SchedulingCore;
 import net.statemesh.zone.scheduler.Step;
 
 /**
- * What a new leader does first, done once before it leads, about an application that nobody has: code that has never run takes most of a
- * second to load. Reads nothing and writes nothing.
+ * Warms up a follower by planning and scheduling a fictitious application, because that code takes most of a second to
+ * load. It makes no API requests.
  */
 final class Rehearsal {
     private static final String NAME = "rehearsal";
@@ -60,7 +60,7 @@ final class Rehearsal {
                         .build());
     }
 
-    /** Controllers of a zone in which there is nothing have nothing to do. */
+    /** Runs the warm-up. The controllers get an empty view, so they have nothing to do. */
     static void run(KubernetesClient guarded, ZoneSettings zone, Clock clock) {
         try (MasterView nothing = MasterView.over(guarded, clock, "", () -> {});
                 Controllers _ = Controllers.start(guarded, new MasterConfig(NAME, NAME, null), nothing, clock)) {
@@ -68,7 +68,7 @@ final class Rehearsal {
         }
     }
 
-    /** Gives how many replicas it made a place for. */
+    /** Returns the number of replicas scheduled. */
     int decide() {
         for (Action action : plan().actions()) {
             if (action instanceof Action.Create(Pod pod, String _)) {

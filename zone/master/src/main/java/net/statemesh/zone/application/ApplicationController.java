@@ -52,7 +52,21 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps every application as its spec says. */
+/**
+ * Reconciles each Application's releases, pods, scheduled runs and status with its spec.
+ *
+ * <p>A reconciliation first assigns a missing ID or UDP ports, each in a status write of its own that triggers the next
+ * reconciliation. It then builds an {@link Observation}, gets a {@link Plan} from the pure {@link ApplicationPlanner},
+ * and applies it in order: releases, volumes and files, pods, runs, status. A rollback restores the spec and ends
+ * the pass. Pod creation can be deferred by {@link Replacements}, or by {@link Refusals} after the API server has
+ * rejected a pod.
+ *
+ * <p>The cache lags behind the API server, so the controller overlays its own recent writes on it. Updates and
+ * deletions carry a resource version, and a conflict requeues the application.
+ *
+ * <p>Four workers share a queue that gives each application to one worker at a time. Applications with a custom host or
+ * a UDP port are also serialized by one lock, so that neither is granted twice.
+ */
 public final class ApplicationController implements AutoCloseable {
     private static final int WORKERS = 4;
 
@@ -102,7 +116,11 @@ public final class ApplicationController implements AutoCloseable {
                 clock);
     }
 
-    /** @param drainedBy who wants an application to leave a node now; empty: nobody */
+    /**
+     * Starts the controller.
+     *
+     * @param drainedBy returns the actor that wants an application off a node, if any
+     */
     public ApplicationController(
             KubernetesClient client,
             ZoneCache cache,
@@ -128,7 +146,11 @@ public final class ApplicationController implements AutoCloseable {
                 clock);
     }
 
-    /** @param replacements the turns that applications share with whoever else has lost pods */
+    /**
+     * Starts the controller.
+     *
+     * @param replacements the rate limiter shared with other controllers that replace lost pods
+     */
     public ApplicationController(
             KubernetesClient client,
             ZoneCache cache,
@@ -177,42 +199,42 @@ public final class ApplicationController implements AutoCloseable {
             releases.forget(key);
             replacements.forget(key);
             if (!zone.get().edge().udpPorts().isEmpty()) {
-                notePorts();
+                recordUdpPorts();
             }
             return;
         }
         ApplicationStatus status = application.getStatus();
         if (status == null || status.id() == null) {
-            giveId(application);
+            assignId(application);
             return;
         }
         List<Entrypoint> entrypoints = application.getSpec().entrypoints();
         boolean usesPorts = !status.udpPorts().isEmpty()
                 || entrypoints.stream().anyMatch(entrypoint -> entrypoint.speaks() == Entrypoint.Protocol.UDP);
         if (!usesPorts && entrypoints.stream().allMatch(entrypoint -> entrypoint.host() == null)) {
-            carryOut(key, application, status, status.id());
+            planAndApply(key, application, status, status.id());
             return;
         }
-        // one grant at a time: two applications that ask for the same host or port must not both find it free
+        // Two applications that ask for the same host or port must not both find it free.
         hostGrants.lock();
         try {
-            if (!usesPorts || hasItsPorts(key, application, status)) {
-                carryOut(key, application, status, status.id());
+            if (!usesPorts || ensureUdpPorts(key, application, status)) {
+                planAndApply(key, application, status, status.id());
             }
         } finally {
             hostGrants.unlock();
         }
     }
 
-    /** Where it has not, they are written, which brings the application back. */
-    private boolean hasItsPorts(ObjectKey key, Application application, ApplicationStatus status) {
+    /** Returns whether the status has the right UDP ports. If not, writes them, which requeues the application. */
+    private boolean ensureUdpPorts(ObjectKey key, Application application, ApplicationStatus status) {
         ZoneSettings settings = zone.get();
         List<Application> all = written.holdingUdpPorts(cache);
         Map<Integer, Instant> closed = udpPorts.update(all, clock.instant()).closedTo(key.namespace());
         Map<String, Integer> ports = UdpPorts.allot(application, all, settings, closed.keySet());
         if (!ports.equals(status.udpPorts())) {
             writeStatus(application, status.withUdpPorts(ports));
-            notePorts();
+            recordUdpPorts();
             return false;
         }
         if (!closed.isEmpty()
@@ -222,7 +244,7 @@ public final class ApplicationController implements AutoCloseable {
         return true;
     }
 
-    private void notePorts() {
+    private void recordUdpPorts() {
         hostGrants.lock();
         try {
             udpPorts.update(written.holdingUdpPorts(cache), clock.instant());
@@ -231,13 +253,13 @@ public final class ApplicationController implements AutoCloseable {
         }
     }
 
-    private void carryOut(ObjectKey key, Application application, ApplicationStatus status, String id) {
+    private void planAndApply(ObjectKey key, Application application, ApplicationStatus status, String id) {
         Optional<String> refused = refusals.current(key, application);
         Observation seen = observe(key, application, id, refused.orElse(""));
         Plan plan = ApplicationPlanner.plan(seen);
         releaseActions.perform(application, plan.releases());
         if (plan.rollsBack()) {
-            return; // the write of the spec brings the application back here
+            return; // Writing the spec requeues the application.
         }
         if (refused.isPresent()) {
             List<Action> allowed = plan.actions().stream()
@@ -270,7 +292,7 @@ public final class ApplicationController implements AutoCloseable {
         }
     }
 
-    /** One of that name is this one, which the watch has not shown yet. */
+    /** Creates the run. An existing run with its name is the same one, which the watch has not shown yet. */
     private void start(Run run) {
         client.resource(run).createOr(_ -> run);
     }
@@ -346,8 +368,8 @@ public final class ApplicationController implements AutoCloseable {
         return object.getMetadata().getDeletionTimestamp() != null;
     }
 
-    /** The id comes first, alone: everything that is made later carries it. The write brings the application back here. */
-    private void giveId(Application application) {
+    /** Assigns the ID in a write of its own, because everything created later carries it. */
+    private void assignId(Application application) {
         String id = names.next();
         while (cache.applicationIndex().hasId(id)) {
             id = names.next();
@@ -355,7 +377,7 @@ public final class ApplicationController implements AutoCloseable {
         writeStatus(application, ApplicationStatus.pending(id));
     }
 
-    /** Fails with a conflict when somebody changed the application meanwhile. */
+    /** Fails with a conflict if the application has changed. */
     private void writeStatus(Application application, ApplicationStatus status) {
         Application changed = new Application();
         changed.setMetadata(application.getMetadata());

@@ -19,7 +19,7 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Which change makes which application worth a look. */
+/** Queues the applications that a change affects. */
 public final class ApplicationTriggers {
     private final ZoneCache cache;
     private final WorkQueue<ObjectKey> queue;
@@ -29,7 +29,7 @@ public final class ApplicationTriggers {
         this.queue = queue;
     }
 
-    /** From now on changes reach the queue; everything that is there already is added. */
+    /** Registers the event handlers, which also queues all existing applications. */
     public void register() {
         cache.applications().addEventHandler(ChangeHandler.comparing(this::changed, application -> {
             add(application);
@@ -43,17 +43,17 @@ public final class ApplicationTriggers {
         cache.projects().addEventHandler(ChangeHandler.comparing(this::projectChanged, gone -> {}));
     }
 
-    /** A node came or went, or is something else now. */
+    /** Queues the applications with pods on the node. */
     public void nodeChanged(String node) {
         cache.podsOnNode(node).forEach(this::addOwner);
     }
 
-    /** The names and addresses of every application come from the zone's settings. */
+    /** Queues all applications, because their names and addresses depend on the settings. */
     public void settingsChanged() {
         cache.applications().getIndexer().list().forEach(this::add);
     }
 
-    /** Whoever waits for an address, or has one in common, is looked at when addresses have moved, not only when an application has ended. */
+    /** Queues the application and, if its addresses changed, those that wait for an address or claim the same host. */
     private void changed(@Nullable Application before, Application after) {
         add(after);
         if (before != null
@@ -94,7 +94,7 @@ public final class ApplicationTriggers {
         }
     }
 
-    /** The status of a project changes with every pod, and matters to its other applications only under a quota. */
+    /** Ignores status changes, which come with every pod, unless the project has a quota. */
     void projectChanged(@Nullable Project before, Project after) {
         ProjectSpec spec = after.getSpec();
         if (before == null || !Objects.equals(before.getSpec(), spec) || (spec != null && spec.quota() != null)) {
@@ -102,7 +102,7 @@ public final class ApplicationTriggers {
         }
     }
 
-    /** Adds the applications that may have waited for what this object has given up. */
+    /** Queues the applications that may be waiting for an address or quota that this object released. */
     private void addWaiting(HasMetadata released) {
         ApplicationIndex index = cache.applicationIndex();
         index.waitingForAddress().forEach(this::add);

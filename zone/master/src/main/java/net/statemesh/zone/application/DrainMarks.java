@@ -13,7 +13,7 @@ import net.statemesh.zone.exact.ExactPatch;
 import net.statemesh.zone.plan.Conditions;
 import net.statemesh.zone.plan.application.Action;
 
-/** Says on a pod that it is about to be ended: an annotation for routers, and a condition for who asks why it was moved. */
+/** Marks a pod as draining, with an annotation for routers and, during a node drain, the condition DisruptionTarget. */
 final class DrainMarks {
     private final KubernetesClient client;
     private final Clock clock;
@@ -23,7 +23,7 @@ final class DrainMarks {
         this.clock = clock;
     }
 
-    /** Fails with a conflict when the pod has changed since it was looked at. */
+    /** Fails with a conflict if the pod has changed. */
     Pod mark(Pod pod, Action.Drain drain) {
         String now = Conditions.timestamp(clock.instant());
         Pod latest = drain.reason().equals(Reason.NODE_DRAINED) ? disrupted(pod, drain, now) : pod;

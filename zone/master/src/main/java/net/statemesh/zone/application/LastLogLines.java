@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the API server for the end of a running replica's log. */
+/** Reads the tail of a running replica's log. */
 final class LastLogLines {
     private static final int MAX_BYTES = 16 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(LastLogLines.class);
@@ -21,7 +21,7 @@ final class LastLogLines {
         this.client = client;
     }
 
-    /** Of its first container; none when nobody can tell them. */
+    /** Returns the first container's last lines, or none if they cannot be read. */
     List<String> of(String namespace, @Nullable String replica) {
         if (replica == null) {
             return List.of();

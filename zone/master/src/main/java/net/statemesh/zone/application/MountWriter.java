@@ -28,12 +28,14 @@ import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.vm.VmPods;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the claims and the files of an application: when they change, and before a replica is made that needs them. */
+/**
+ * Writes an application's PersistentVolumeClaims and file ConfigMap when they change and before a replica is created.
+ */
 final class MountWriter {
-    /** A class that waits for the first consumer makes the volume where this says. */
+    /** A WaitForFirstConsumer storage class provisions the volume on this node. */
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
-    /** @param node of the replica; empty while there is none */
+    /** The last written state. The node is empty until a pod is bound. */
     private record Written(long generation, String node) {}
 
     private final KubernetesClient client;
@@ -45,7 +47,10 @@ final class MountWriter {
         this.events = events;
     }
 
-    /** New replicas are told where their volumes have copies. What the API server refuses is an Event, and the replica says what it waits for. */
+    /**
+     * Writes claims and files, and steers new pods to the nodes with their volumes' replicas. A rejection by the API
+     * server only records an Event.
+     */
     void prepare(Observation seen, List<Action> actions) {
         Application application = seen.application();
         ApplicationSpec spec = application.getSpec();
@@ -123,7 +128,7 @@ final class MountWriter {
         }
     }
 
-    /** The claim, if it was there. Only one that got nothing yet may ask for less than before. */
+    /** Creates or updates a claim, and returns it if it already existed. Only an unbound claim may shrink. */
     private Optional<PersistentVolumeClaim> writeClaim(
             PersistentVolumeClaim wanted, @Nullable Quantity size, String node) {
         PersistentVolumeClaim present = client.resource(wanted).get();
@@ -135,14 +140,14 @@ final class MountWriter {
         }
         PersistentVolumeClaim changed = present.edit().build();
         changed.getMetadata().getAnnotations().putAll(wanted.getMetadata().getAnnotations());
-        boolean isOpen = present.getSpec().getVolumeName() == null;
+        boolean isUnbound = present.getSpec().getVolumeName() == null;
         long moreBytes = Quantities.bytes(size)
                 - Quantities.bytes(
                         present.getSpec().getResources().getRequests().get("storage"));
-        if (size != null && (moreBytes > 0 || (moreBytes < 0 && isOpen))) {
+        if (size != null && (moreBytes > 0 || (moreBytes < 0 && isUnbound))) {
             changed.getSpec().setResources(wanted.getSpec().getResources());
         }
-        if (isOpen && !node.isEmpty()) {
+        if (isUnbound && !node.isEmpty()) {
             changed.getMetadata().getAnnotations().putIfAbsent(SELECTED_NODE, node);
         }
         return Optional.of(

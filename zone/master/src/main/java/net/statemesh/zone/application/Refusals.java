@@ -11,11 +11,11 @@ import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ObjectKey;
 
 /**
- * Replicas that the API server refused. The same replica is not tried again before a pause is over, whatever brings its owner
- * back: its own status would, at once and for ever.
+ * Remembers the owners whose pods the API server rejected, and delays the next attempt. Otherwise the owner's own
+ * status update would trigger retries in a tight loop.
  */
 public final class Refusals {
-    /** Between two tries of an application. */
+    /** The retry interval for an application. */
     static final Duration PAUSE = Duration.ofSeconds(15);
 
     private record Refused(String uid, long generation, String why, long untilNanos, int inARow) {}
@@ -29,7 +29,7 @@ public final class Refusals {
         this.pauses = pauses;
     }
 
-    /** What the API server said about this very spec; empty when it may be tried. */
+    /** Returns the rejection message for this generation of the owner, or empty if a retry is allowed. */
     public Optional<String> current(ObjectKey key, HasMetadata owner) {
         Refused last = refused.get(key);
         if (last == null) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps, reports, rolls back and deletes releases as a plan says, and leaves an event for what an owner should know. */
+/** Applies a plan's release actions, and records Events for new releases and rollbacks. */
 public final class ReleaseActions {
     private static final int NOT_FOUND = 404;
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseActions.class);
@@ -36,12 +36,12 @@ public final class ReleaseActions {
         this.specs = new SpecWriter(client);
     }
 
-    /** Fails with a conflict when somebody was faster; what is done then shows in the next look. */
+    /** Applies the actions in order. A concurrent change causes a conflict, and the next reconciliation continues. */
     void perform(Application application, List<ReleaseAction> actions) {
         for (ReleaseAction action : actions) {
             switch (action) {
                 case ReleaseAction.Keep(Release release) -> keep(application, release);
-                // what was kept just now has a version since then
+                // A release that was just created has a resource version by now.
                 case ReleaseAction.Report(Release release, ReleaseStatus status) ->
                     report(written.latest(release), status);
                 case ReleaseAction.RollBack(Release from, Release to, ReleaseFailure failure) ->
@@ -73,7 +73,9 @@ public final class ReleaseActions {
         written.wrote(client.resource(changed).updateStatus());
     }
 
-    /** A container that still runs has no last words: its log is asked for them before it is ended. */
+    /**
+     * Adds the failed replica's log before a rollback deletes it, since a running container has no termination message.
+     */
     private ReleaseStatus withLogLines(Release release, ReleaseStatus status) {
         ReleaseFailure failure = status.failure();
         if (failure == null

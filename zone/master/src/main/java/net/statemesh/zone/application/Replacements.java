@@ -32,7 +32,10 @@ import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.replacement.Turns;
 import net.statemesh.zone.scheduler.PodRequest;
 
-/** Holds the creation of replicas back until it is their owner's turn, while replicas of dead nodes are replaced. */
+/**
+ * Rate-limits the creation of pods that replace those of dead nodes, in the order that {@link Turns} decides.
+ * Thread-safe.
+ */
 public final class Replacements {
     private final ZoneCache cache;
     private final Function<String, NodeLife> nodes;
@@ -44,7 +47,11 @@ public final class Replacements {
     private final Map<String, ObjectKey> waiting = new HashMap<>();
     private final Set<String> dead = new HashSet<>();
 
-    /** @param lookAfter told an owner, as {@link ReplicaOwners} names it, and when it is to ask again */
+    /**
+     * Creates the limiter.
+     *
+     * @param lookAfter requeues an owner, named as in {@link ReplicaOwners}, after a delay
+     */
     public Replacements(
             ZoneCache cache,
             Function<String, NodeLife> nodes,
@@ -60,7 +67,7 @@ public final class Replacements {
         this.clock = clock;
     }
 
-    /** Of a plan, what may be done now; the rest is looked at again when it is the application's turn. */
+    /** Returns the planned actions without the creations that must wait. The application is requeued for those. */
     List<Action> admit(Application application, List<Pod> replicas, List<Action> planned) {
         List<Pod> wanted = planned.stream()
                 .flatMap(action -> action instanceof Action.Create create ? Stream.of(create.pod()) : Stream.empty())
@@ -72,7 +79,7 @@ public final class Replacements {
                 .toList();
     }
 
-    /** How many of the wanted pods an owner may make now, from the first on. */
+    /** Returns how many of the wanted pods, from the first on, the owner may create now. */
     public synchronized int granted(ObjectKey key, HasMetadata owner, List<Pod> replicas, List<Pod> wanted) {
         Set<String> lostOn = replicas.stream()
                 .filter(this::isLost)
@@ -83,7 +90,7 @@ public final class Replacements {
         }
         Instant now = clock.instant();
         String name = key.toString();
-        boolean madeRoom = turns.onTheirWay(name, starting(replicas));
+        boolean freedSlots = turns.onTheirWay(name, starting(replicas));
         int granted = wanted.size();
         if (lostOn.isEmpty()) {
             turns.need(name, 0, 0, 0);
@@ -92,7 +99,7 @@ public final class Replacements {
             lineUp(lostOn);
             granted = inTurn(key, owner, replicas, wanted, now);
         }
-        if (madeRoom) {
+        if (freedSlots) {
             turns.next(openNodes(), now).stream()
                     .filter(waiting::containsKey)
                     .map(waiting::get)
@@ -135,7 +142,7 @@ public final class Replacements {
         lookAfter.accept(key, Turns.PATIENCE);
     }
 
-    /** All who lost replicas on a node get in line before the first of them is served. */
+    /** Queues all owners with pods on a newly dead node before the first is served. */
     private void lineUp(Set<String> lostOn) {
         dead.removeIf(node -> nodes.apply(node) != NodeLife.DEAD);
         Set<String> news = lostOn.stream().filter(dead::add).collect(Collectors.toSet());
@@ -151,7 +158,6 @@ public final class Replacements {
         lost.forEach((name, pods) -> turns.need(name, PodRequest.priority(pods.getFirst()), 0, pods.size()));
     }
 
-    /** The owner is no more. */
     public synchronized void forget(ObjectKey key) {
         turns.forget(key.toString());
         waiting.remove(key.toString());
@@ -174,7 +180,10 @@ public final class Replacements {
         return openNodes(cache.nodes().getIndexer().list());
     }
 
-    /** Those that can start replicas. Where none can, a few are made all the same: they say what they wait for. */
+    /**
+     * Counts the nodes that can start pods. The minimum is 1, so that some pods are still created and report why they
+     * are pending.
+     */
     static int openNodes(Collection<Node> nodes) {
         long open = nodes.stream()
                 .filter(node ->

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes and ends pods as a plan says, and leaves an event for each. */
+/** Creates, drains and deletes pods according to a plan, and records an Event for each. */
 public final class ReplicaActions {
-    /** Answers after which the same request will not succeed: malformed, forbidden, unprocessable. */
+    /** The status codes after which the same request will not succeed. */
     public static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
-    /** Ends that somebody asked for. */
+    /** The reasons for intended deletions, whose Events are not warnings. */
     private static final Set<String> ON_PURPOSE = Set.of(
             Reason.SCALED_DOWN,
             Reason.NEW_REVISION,
@@ -46,7 +46,7 @@ public final class ReplicaActions {
         this.migrations = new MigrationWriter(client, clock);
     }
 
-    /** Gives what the API server said when it refused a replica, and then leaves the rest undone; empty when all is done. */
+    /** Applies the actions until the API server rejects a pod. Returns its message, or an empty string on success. */
     String perform(Application application, List<Action> actions, PodView pods) {
         for (Action action : actions) {
             switch (action) {
@@ -63,7 +63,7 @@ public final class ReplicaActions {
         return "";
     }
 
-    /** Leaves the last word about an application; the API server's garbage collection ends its replicas. */
+    /** Records an application's last Event. Garbage collection deletes its pods. */
     void deleted(Application application) {
         LOG.info("deleted application={}", ObjectKey.of(application));
         events.record(
@@ -92,7 +92,7 @@ public final class ReplicaActions {
                             e.getStatus() == null
                                     ? e.getMessage()
                                     : e.getStatus().getMessage())
-                    // the next try has another name, and would be news otherwise
+                    // The next attempt has another pod name, which must not change the message.
                     .replace(
                             create.pod().getMetadata().getName(),
                             application.getMetadata().getName());
@@ -105,7 +105,6 @@ public final class ReplicaActions {
         }
     }
 
-    /** The router reads the annotation; whoever looks at the pod reads the condition. */
     private void drain(Application application, Action.Drain drain, PodView pods) {
         Pod pod = pod(application, drain.uid(), pods);
         if (pod == null) {

@@ -11,7 +11,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.zone.exact.ServerSideApply;
 
-/** Gives an application a spec that it had before, only if nobody has changed it since it was looked at. */
+/** Restores an earlier spec of an application, unless the application has changed since it was read. */
 final class SpecWriter {
     private static final String APPLY = "Apply";
 
@@ -22,8 +22,8 @@ final class SpecWriter {
     }
 
     /**
-     * The whole spec but for what is operated. It is written in the name of whoever applied the last one: fields that come back must
-     * belong to him again, or his next apply could not take them away.
+     * Restores the template but keeps operational fields such as the replica count. It uses the field manager that
+     * applied the spec, whose next apply could otherwise not remove the restored fields.
      */
     void putBack(Application application, ApplicationSpec template) {
         ApplicationSpec spec = template.operatedAs(application.getSpec());

@@ -13,7 +13,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.zone.plan.application.UdpPortUse;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the {@link UdpPortUse} where the next master finds it. For one thread at a time. */
+/** Stores {@link UdpPortUse} in a ConfigMap for the next leader. Not thread-safe. */
 final class UdpPortLedger {
     private final KubernetesClient client;
     private @Nullable UdpPortUse kept;
@@ -22,7 +22,7 @@ final class UdpPortLedger {
         this.client = client;
     }
 
-    /** Writes only when a port has changed hands, or has rested enough. */
+    /** Writes only if a port's owner has changed or its quarantine has expired. */
     UdpPortUse update(Collection<Application> all, Instant now) {
         UdpPortUse before = kept == null ? read() : kept;
         UdpPortUse next = before.after(all, now);

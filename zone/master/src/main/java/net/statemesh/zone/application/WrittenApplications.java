@@ -12,16 +12,16 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 
 /**
- * Applications whose status was written and has not come back by the watch yet. Who grants a host must see what was granted a moment
- * ago, or two applications get it.
+ * Overlays the cache with status writes that the watch has not shown yet. Otherwise two applications could be granted
+ * the same host.
  */
 final class WrittenApplications {
     private final Map<ObjectKey, Application> written = new ConcurrentHashMap<>();
 
-    /** Those whose last written status has a UDP port. */
+    /** The applications whose last written status has a UDP port. */
     private final Set<ObjectKey> holdsUdpPorts = ConcurrentHashMap.newKeySet();
 
-    /** As the API server answered the write. */
+    /** Records the API server's response to a write. */
     void wrote(Application application) {
         ObjectKey key = ObjectKey.of(application);
         written.put(key, application);
@@ -32,7 +32,7 @@ final class WrittenApplications {
         }
     }
 
-    /** The applications of the cache, where it is behind with what was written instead. */
+    /** Replaces each stale cached application with its written version. */
     List<Application> over(List<Application> cached) {
         return cached.stream().map(this::newer).toList();
     }
@@ -68,7 +68,7 @@ final class WrittenApplications {
         holdsUdpPorts.remove(key);
     }
 
-    /** Resource versions of one object are numbers that grow (KEP-5504). */
+    /** The resource versions of one object are increasing numbers (KEP-5504). */
     private static long version(Application application) {
         return Long.parseLong(application.getMetadata().getResourceVersion());
     }

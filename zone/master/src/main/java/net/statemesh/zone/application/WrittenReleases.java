@@ -11,7 +11,7 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 
-/** The releases as the watch showed them, with the master's own writes on top that the watch has not shown yet. */
+/** Overlays the cached releases with the master's writes that the watch has not shown yet. */
 final class WrittenReleases {
     private final ZoneCache cache;
     /** By application, and then by name. The inner maps are replaced and never changed. */
@@ -23,17 +23,19 @@ final class WrittenReleases {
                 .addEventHandler(ChangeHandler.of(present -> {}, gone -> change(gone, own -> own.remove(name(gone)))));
     }
 
-    /** As the API server answered the write. */
+    /** Records the API server's response to a write. */
     void wrote(Release release) {
         change(release, own -> own.put(name(release), release));
     }
 
-    /** As the master wrote it last, where the watch has not shown that yet; else as it is given. */
+    /** Returns the release's pending written version, or else the argument. */
     Release latest(Release planned) {
         return written.getOrDefault(applicationOf(planned), Map.of()).getOrDefault(name(planned), planned);
     }
 
-    /** Those that this application owns. What was written is read first: what the cache shows by then is in it, or was never behind. */
+    /**
+     * Returns the application's releases. The overlay is read before the cache, so that no write is missed in between.
+     */
     List<Release> of(ObjectKey application, String uid) {
         Map<String, Release> newest = new HashMap<>(written.getOrDefault(application, Map.of()));
         for (Release cached : cache.releasesOfApplication(application)) {
@@ -51,7 +53,6 @@ final class WrittenReleases {
                 .toList();
     }
 
-    /** The application is gone, and its releases with it. */
     void forget(ObjectKey application) {
         written.remove(application);
     }
@@ -77,7 +78,7 @@ final class WrittenReleases {
         return release.getMetadata().getOwnerReferences().stream().anyMatch(owner -> uid.equals(owner.getUid()));
     }
 
-    /** Resource versions of one object are numbers that grow (KEP-5504). */
+    /** The resource versions of one object are increasing numbers (KEP-5504). */
     private static long version(Release release) {
         return Long.parseLong(release.getMetadata().getResourceVersion());
     }

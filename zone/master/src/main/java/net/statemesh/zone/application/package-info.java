@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: looks at an application, asks the planner, and does what it says. */
+/** The application controller, which observes an application and applies the planner's decisions. */
 @NullMarked
 package net.statemesh.zone.application;
 

@@ -43,13 +43,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at every application with {@code spec.autoscaling} once a second, and at once when a request waits for one. It writes the count into the
- * status and nothing else: replicas are made and ended as for any other count.
+ * Evaluates every application with {@code spec.autoscaling} once a second, and immediately when a sleeping one gets a
+ * request. It only writes the replica count into the status; the application controller creates and deletes the pods.
  */
 public final class AutoscaleController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoscaleController.class);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
-    private static final Set<Integer> SOMEBODY_WAS_FASTER = Set.of(404, 409);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Set<Integer> CONFLICT_CODES = Set.of(404, 409);
 
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -59,25 +59,25 @@ public final class AutoscaleController implements AutoCloseable {
     private final Map<String, Watched> byUid = new HashMap<>();
     private final Semaphore urgent = new Semaphore(0);
     private final TrafficWatch traffic;
-    private final UseWatch use;
+    private final PodMetricsPoller use;
     private final Daemon daemon;
 
-    private record Watched(Scaler scaler, Blindness blindness) {}
+    private record Watched(Scaler scaler, MissingMetricsWarning blindness) {}
 
-    /** Starts at once; reads and writes nothing while no application asks for it. */
+    /** Starts the controller, which makes no requests while no application uses autoscaling. */
     public AutoscaleController(KubernetesClient client, ZoneCache cache, EventRecorder events, Clock clock) {
         this.client = client;
         this.cache = cache;
         this.events = events;
         this.clock = clock;
 
-        traffic = new TrafficWatch(client, AutoscaleController::millis, this::heard);
-        use = new UseWatch(client, AutoscaleController::millis, this::measuredProjects);
+        traffic = new TrafficWatch(client, AutoscaleController::millis, this::onTrafficReport);
+        use = new PodMetricsPoller(client, AutoscaleController::millis, this::measuredProjects);
         cache.applications()
                 .addEventHandler(ChangeHandler.of(this::changed, gone -> scaled.remove(ObjectKey.of(gone))));
         daemon = Daemon.start("autoscale", Set.of(), () -> {
-            lookAtAll();
-            if (urgent.tryAcquire(LOOKS.toNanos(), TimeUnit.NANOSECONDS)) {
+            evaluateAll();
+            if (urgent.tryAcquire(INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
                 urgent.drainPermits();
             }
             return Duration.ZERO;
@@ -104,7 +104,7 @@ public final class AutoscaleController implements AutoCloseable {
         return Objects.requireNonNull(application.getSpec().autoscaling(), "no others are kept");
     }
 
-    private void heard() {
+    private void onTrafficReport() {
         if (scaled.entrySet().stream()
                 .anyMatch(each -> each.getValue().wantedReplicas() == 0
                         && traffic.of(each.getKey()).any())) {
@@ -125,7 +125,7 @@ public final class AutoscaleController implements AutoCloseable {
                 .toList();
     }
 
-    private void lookAtAll() {
+    private void evaluateAll() {
         List<Application> all = List.copyOf(scaled.values());
         byUid.keySet()
                 .retainAll(all.stream().map(each -> each.getMetadata().getUid()).collect(Collectors.toSet()));
@@ -134,17 +134,17 @@ public final class AutoscaleController implements AutoCloseable {
         }
         all.stream()
                 .filter(AutoscaleController::isAccepted)
-                .forEach(each -> attempt(ObjectKey.of(each).toString(), () -> lookAt(each)));
+                .forEach(each -> attempt(ObjectKey.of(each).toString(), () -> evaluate(each)));
     }
 
-    /** What fails for one is in nobody else's way, and comes again with the next look. */
+    /** Isolates a failure from the other applications. The next round retries. */
     private static void attempt(String what, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {
             boolean expected = e instanceof NotLeadingException
                     || (e instanceof KubernetesClientException refused
-                            && SOMEBODY_WAS_FASTER.contains(refused.getCode()));
+                            && CONFLICT_CODES.contains(refused.getCode()));
             if (!expected) {
                 LOG.warn("autoscale key={} failed, will be tried again: {}", what, e.toString());
             }
@@ -160,10 +160,10 @@ public final class AutoscaleController implements AutoCloseable {
                         .isPresent();
     }
 
-    private void lookAt(Application application) {
+    private void evaluate(Application application) {
         Scaler.Look look = look(application);
         Watched watched = byUid.computeIfAbsent(
-                application.getMetadata().getUid(), _ -> new Watched(new Scaler(), new Blindness(look.nowMillis())));
+                application.getMetadata().getUid(), _ -> new Watched(new Scaler(), new MissingMetricsWarning(look.nowMillis())));
         watched.blindness()
                 .of(look)
                 .ifPresent(text -> events.record(application, EventRecorder.WARNING, Reason.LOAD_UNKNOWN, text));
@@ -193,7 +193,7 @@ public final class AutoscaleController implements AutoCloseable {
                 readings);
     }
 
-    /** A count that a changed spec has brought about holds already; it only lacks its record. */
+    /** Returns a decision that records a replica count which a spec change has already put into effect. */
     private static Optional<Scaler.Decision> bySpec(Application application) {
         Autoscaled before = application.getStatus().autoscaled();
         int replicas = application.wantedReplicas();
@@ -213,7 +213,7 @@ public final class AutoscaleController implements AutoCloseable {
                                 "its bounds are " + spec.minReplicas() + " and " + spec.maxReplicas() + " now"));
     }
 
-    /** Fails with a conflict when somebody has changed the application meanwhile. */
+    /** Fails with a conflict if the application has changed. */
     private void write(Application application, Scaler.Decision decision) {
         Autoscaled before = application.getStatus().autoscaled();
         Application changed = new Application();

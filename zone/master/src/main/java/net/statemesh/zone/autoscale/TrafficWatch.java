@@ -14,7 +14,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.plan.autoscale.Requests;
 import net.statemesh.zone.plan.autoscale.RouterReports;
 
-/** Follows the routers' reports, from the first application on that needs them. */
+/** Watches the routers' traffic reports, starting when the first application needs them. */
 final class TrafficWatch implements AutoCloseable {
     private static final long NO_RESYNC = 0;
 
@@ -24,8 +24,12 @@ final class TrafficWatch implements AutoCloseable {
     private final RouterReports reports = new RouterReports();
     private boolean started;
 
-    /** @param heard called after each report */
-    TrafficWatch(KubernetesClient client, LongSupplier millis, Runnable heard) {
+    /**
+     * Creates the watch without starting it.
+     *
+     * @param onReport called after each report
+     */
+    TrafficWatch(KubernetesClient client, LongSupplier millis, Runnable onReport) {
         this.client = client;
         this.millis = millis;
         informer = client.configMaps()
@@ -36,7 +40,7 @@ final class TrafficWatch implements AutoCloseable {
         informer.addEventHandler(ChangeHandler.of(
                 traffic -> {
                     take(traffic.getData());
-                    heard.run();
+                    onReport.run();
                 },
                 _ -> take(Map.of())));
     }
@@ -53,7 +57,10 @@ final class TrafficWatch implements AutoCloseable {
         return reports.gone(millis.getAsLong());
     }
 
-    /** Makes the place where routers write, which they may not make themselves, and clears it of those that have ended. */
+    /**
+     * Starts the watch, creates the ConfigMap, which routers may not create, and removes the reports of terminated
+     * routers.
+     */
     void tend() {
         if (!started) {
             started = true;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Lets the replicas of applications follow their load: gathers the figures, and writes what {@code zone.plan.autoscale} decides. */
+/** Collects the load of applications and writes the replica counts that {@code zone.plan.autoscale} decides. */
 @NullMarked
 package net.statemesh.zone.autoscale;
 

@@ -18,10 +18,9 @@ import net.statemesh.zone.scheduler.Step;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes decisions of the scheduler: a binding, a condition that says why there is none, or the end of those that make room. */
+/** Writes the scheduler's decisions: bindings, unschedulable conditions and preemptions. */
 public final class Bindings {
     private static final String POD_SCHEDULED = "PodScheduled";
-    /** Kubernetes' condition of a pod that something other than itself ends. */
     private static final String DISRUPTION_TARGET = "DisruptionTarget";
 
     private static final Logger LOG = LoggerFactory.getLogger(Bindings.class);
@@ -36,7 +35,7 @@ public final class Bindings {
         this.writer = new PodWriter(client, clock);
     }
 
-    /** Gives the pod its node. The API server refuses when the pod has one or is another by now. */
+    /** Binds the pod. The API server rejects this if the pod is already bound or has another UID. */
     void bind(PodRequest pod, String node, Decision decision) {
         int slash = pod.key().indexOf('/');
         String namespace = pod.key().substring(0, slash);
@@ -62,7 +61,7 @@ public final class Bindings {
         events.record(pod, EventRecorder.NORMAL, Reason.SCHEDULED, decision.summary());
     }
 
-    /** Says in the pod's status, and in an event, which nodes were looked at, what each lacks, and what would help. */
+    /** Records in the pod and in an Event why no node fits, unless the message is unchanged. */
     void unschedulable(Pod seen, Step.Wait wait) {
         String nominated = wait.decision().preemption().map(Preemption::node).orElse(null);
         boolean news = StatusConditions.of(seen, POD_SCHEDULED)
@@ -88,9 +87,9 @@ public final class Bindings {
         }
     }
 
-    /** Ends a replica for a more important one. Gives false when it was gone before. */
+    /** Preempts a pod. Returns false if it was already deleted. */
     boolean evict(Pod victim, PodRequest forPod, String node) {
-        String message = "ended on " + node + " to make room for " + forPod.key() + ", whose priority is higher";
+        String message = "preempted on " + node + " to make room for " + forPod.key() + ", whose priority is higher";
         boolean told = writer.write(victim, pod -> pod.getMetadata().getDeletionTimestamp() == null, pod -> {
             Pod marked = writer.condition(pod, DISRUPTION_TARGET, "True", Reason.PREEMPTED, message, null);
             writer.end(marked == null ? pod : marked);

@@ -12,7 +12,7 @@ import net.statemesh.zone.scheduler.Refusal;
 import net.statemesh.zone.scheduler.Tally;
 import net.statemesh.zone.scheduler.Verdict;
 
-/** From a decision to what its pod keeps of it. */
+/** Converts a decision to the form that is stored in the pod's annotation. */
 final class DecisionRecord {
     static final int MAX_REASONS = 20;
     private static final double THOUSANDTHS = 1000;

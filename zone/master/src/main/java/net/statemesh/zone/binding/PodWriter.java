@@ -18,11 +18,11 @@ import net.statemesh.zone.exact.ExactPatch;
 import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
-/** Writes to a pod that is still the one that was decided about. */
+/** Writes to a pod only while it has the UID that the decision was made for. */
 final class PodWriter {
     private static final int MAX_ATTEMPTS = 3;
     private static final int NOT_FOUND = 404;
-    /** The version of the pod is another now, or its uid: which of the two, the API server says by either code. */
+    /** The API server reports a changed resource version or UID with either code. */
     private static final Set<Integer> STALE = Set.of(409, 422);
 
     private final KubernetesClient client;
@@ -33,12 +33,11 @@ final class PodWriter {
         this.clock = clock;
     }
 
-    /** One request to the API server; conflicts mean that the pod has changed. */
     interface Write {
         void to(Pod pod);
     }
 
-    /** Looks again when the pod has changed meanwhile. Gives false when there is nothing to write to any more. */
+    /** Writes, and rereads the pod after a conflict. Returns false if the pod is gone or no longer wanted. */
     boolean write(Pod seen, Predicate<Pod> wanted, Write write) {
         Pod pod = seen;
         for (int attempt = 1; pod != null && wanted.test(pod); attempt++) {
@@ -62,7 +61,11 @@ final class PodWriter {
         return ExactPatch.annotate(client, pod, Map.of(annotation, value));
     }
 
-    /** @param nominated node that is promised to the pod; null leaves it as it is */
+    /**
+     * Sets a condition.
+     *
+     * @param nominated the pod's nominated node, or null to leave it unchanged
+     */
     Pod condition(Pod pod, String type, String status, String reason, String message, @Nullable String nominated) {
         Map<String, Object> condition = new LinkedHashMap<>();
         condition.put("type", type);

@@ -35,15 +35,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The scheduler {@value net.statemesh.api.SystemNames#SCHEDULER}, and Kubernetes' default one where there is no other: tells its core what the watches say and has written what the core
- * decides. Decisions are made one after another; writes go on beside them, since the room is taken from the decision on.
+ * Runs the scheduler {@value net.statemesh.api.SystemNames#SCHEDULER}, and acts as Kubernetes' default scheduler if
+ * there is no other.
+ *
+ * <p>Watch handlers feed nodes, pods and applications into the pure {@link SchedulingCore}. One virtual thread takes
+ * steps from the core, and sleeps until the next change or backoff expiry if there is none. One lock guards the core,
+ * so decisions are sequential.
+ *
+ * <p>{@link StepWriters} writes the steps concurrently, outside the lock. This is safe because the core reserves
+ * capacity when it decides. A failed write is reported back to the core, which undoes its assumption and retries.
  */
 public final class SchedulingController implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration PRICE_INTERVAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(SchedulingController.class);
 
-    /** What Kubernetes writes into a pod that names no scheduler. */
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
 
     private final ZoneCache cache;
@@ -57,7 +63,7 @@ public final class SchedulingController implements AutoCloseable {
     private boolean closed;
     private boolean allowUnisolated;
 
-    /** Starts beside a scheduler of Kubernetes; the cache must have seen the whole zone. */
+    /** Starts beside Kubernetes' default scheduler, without elections. */
     public SchedulingController(ZoneCache cache, Bindings bindings, EventRecorder events) {
         this(cache, bindings, events, false);
     }
@@ -68,9 +74,9 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     /**
-     * Starts at once; the cache must have seen the whole zone.
+     * Starts scheduling. The cache must be synced.
      *
-     * @param alone whether pods that name no scheduler would wait for ever without this one
+     * @param alone whether to schedule the pods of the default scheduler too
      */
     public SchedulingController(ZoneCache cache, Bindings bindings, Seats seats, boolean alone) {
         this.cache = cache;
@@ -135,12 +141,12 @@ public final class SchedulingController implements AutoCloseable {
         try {
             return core.next(nowMillis());
         } catch (RuntimeException e) {
-            LOG.error("a pod cannot be decided about; it is tried again later", e);
+            LOG.error("scheduling a pod failed, will be tried again", e);
             return Optional.empty();
         }
     }
 
-    /** Empty when closed. */
+    /** Blocks until there is a step, or returns empty when closed. */
     private Optional<Step> awaitStep() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -174,7 +180,7 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.evictionFailed(uid));
     }
 
-    /** Under one lock: no pod is placed by half of an election, and no newer word of a node is written over. */
+    /** Holds the lock throughout, so that no decision sees half an election and no newer node update is overwritten. */
     private void putAllNodes() {
         locked(() -> cache.nodes().getIndexer().list().forEach(this::nodeChanged));
     }
@@ -205,7 +211,7 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.removePod(uid, ObjectKey.of(pod).toString(), nowMillis()));
     }
 
-    /** The same floor as that of a rolling update: one less than wanted, but one. */
+    /** Sets the same minimum as a rolling update: one less than the desired replicas, but at least one. */
     private void applicationChanged(Application application) {
         int wanted = application.getSpec() == null ? 0 : application.wantedReplicas();
         int floor = wanted == 0 ? 0 : Math.max(1, wanted - 1);
@@ -216,7 +222,7 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.floor(ObjectKey.of(application).toString(), 0));
     }
 
-    /** Its profile decides which nodes its pods may use. */
+    /** Updates the project's pending pods, because its profile determines their nodes. */
     private void projectChanged(Project project) {
         cache.podsOfProject(project.getMetadata().getName()).stream()
                 .filter(this::isOurs)
@@ -250,7 +256,7 @@ public final class SchedulingController implements AutoCloseable {
         }
     }
 
-    /** Lets writes in progress end. */
+    /** Waits for writes in progress. */
     @Override
     public void close() {
         locked(() -> closed = true);

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Virtual threads that write steps, a bounded number at a time: when the API server is slow, the scheduler waits for it. */
+/** Writes scheduling steps on a bounded number of virtual threads. A slow API server therefore blocks the scheduler. */
 final class StepWriters {
     static final int MAX_WRITES = 64;
 
-    private static final Set<Integer> SOMEBODY_WAS_FASTER = Set.of(404, 409);
+    private static final Set<Integer> CONFLICT_CODES = Set.of(404, 409);
     private static final Logger LOG = LoggerFactory.getLogger(StepWriters.class);
 
     private final ZoneCache cache;
@@ -32,13 +32,14 @@ final class StepWriters {
     private final Consumer<PodRequest> notBound;
     private final Consumer<PodRequest> notReported;
     private final Consumer<String> notEvicted;
-    private final Semaphore places = new Semaphore(MAX_WRITES);
+    private final Semaphore permits = new Semaphore(MAX_WRITES);
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param notBound told of a pod whose binding failed
-     * @param notReported told of a waiting pod whose condition could not be written
-     * @param notEvicted told of the uid of a pod that could not be ended
+     * Creates the writers with their failure callbacks.
+     *
+     * @param notReported receives a pending pod whose condition could not be written
+     * @param notEvicted receives the UID of a victim that could not be deleted
      */
     StepWriters(
             ZoneCache cache,
@@ -62,7 +63,7 @@ final class StepWriters {
             }
             case Step.Wait wait -> {
                 for (PodRequest pod : wait.pods()) {
-                    inBackground(() -> tell(pod, wait));
+                    inBackground(() -> reportUnschedulable(pod, wait));
                 }
                 Preemption plan = wait.decision().preemption().orElse(null);
                 if (plan != null) {
@@ -74,7 +75,7 @@ final class StepWriters {
         }
     }
 
-    /** Not without a look: older API servers bind whatever has the name, also a successor of the pod. */
+    /** Checks the cached UID first, because older API servers bind any pod with that name. */
     private void bind(PodRequest pod, Decision decision) {
         String node = decision.node().orElseThrow();
         Pod seen = current(pod.key(), pod.uid());
@@ -87,13 +88,13 @@ final class StepWriters {
             LOG.info("bound pod={} node={}", pod.key(), node);
             bindings.bound(seen, decision);
         } catch (RuntimeException e) {
-            LOG.atLevel(somebodyWasFaster(e) ? Level.DEBUG : Level.WARN)
+            LOG.atLevel(isConflict(e) ? Level.DEBUG : Level.WARN)
                     .log("pod={} was not bound to node={}, will be tried again: {}", pod.key(), node, e.toString());
             notBound.accept(pod);
         }
     }
 
-    private void tell(PodRequest pod, Step.Wait wait) {
+    private void reportUnschedulable(PodRequest pod, Step.Wait wait) {
         Pod seen = current(pod.key(), pod.uid());
         if (seen == null) {
             return;
@@ -102,7 +103,7 @@ final class StepWriters {
         try {
             bindings.unschedulable(seen, wait);
         } catch (RuntimeException e) {
-            LOG.warn("pod={} could not be told why it has no node: {}", pod.key(), e.toString());
+            LOG.warn("pod={} could not be marked unschedulable: {}", pod.key(), e.toString());
             notReported.accept(pod);
         }
     }
@@ -115,7 +116,7 @@ final class StepWriters {
         try {
             var _ = bindings.evict(seen, forPod, node);
         } catch (RuntimeException e) {
-            LOG.warn("pod={} could not be ended to make room for pod={}: {}", victim.key(), forPod.key(), e.toString());
+            LOG.warn("pod={} could not be preempted for pod={}: {}", victim.key(), forPod.key(), e.toString());
             notEvicted.accept(victim.uid());
         }
     }
@@ -125,25 +126,25 @@ final class StepWriters {
         return seen != null && Objects.equals(seen.getMetadata().getUid(), uid) ? seen : null;
     }
 
-    private static boolean somebodyWasFaster(RuntimeException e) {
-        return e instanceof KubernetesClientException refused && SOMEBODY_WAS_FASTER.contains(refused.getCode());
+    private static boolean isConflict(RuntimeException e) {
+        return e instanceof KubernetesClientException refused && CONFLICT_CODES.contains(refused.getCode());
     }
 
     private void inBackground(Runnable write) throws InterruptedException {
-        places.acquire();
+        permits.acquire();
         Thread thread = Thread.ofVirtual().name("scheduler-write").unstarted(() -> {
             try {
                 write.run();
             } finally {
                 threads.remove(Thread.currentThread());
-                places.release();
+                permits.release();
             }
         });
         threads.add(thread);
         thread.start();
     }
 
-    /** Lets writes in progress end; those that do not are interrupted. */
+    /** Waits for each write in progress, and interrupts it after the grace period. */
     void close(Duration grace) throws InterruptedException {
         for (Thread thread : threads) {
             if (!thread.join(grace)) {

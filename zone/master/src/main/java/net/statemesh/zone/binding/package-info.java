@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: takes pods without a node, asks the scheduler, and binds them. */
+/** Feeds watch events to the scheduler core and writes its decisions. */
 @NullMarked
 package net.statemesh.zone.binding;
 

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A handler for whom a new object and a changed one are the same. */
+/** An informer handler that treats additions and updates alike. */
 public final class ChangeHandler<T> implements ResourceEventHandler<T> {
     private final BiConsumer<@Nullable T, T> present;
     private final Consumer<T> gone;
@@ -20,7 +20,7 @@ public final class ChangeHandler<T> implements ResourceEventHandler<T> {
         return new ChangeHandler<>((before, object) -> present.accept(object), gone);
     }
 
-    /** With the object as it was before; null when it is new. */
+    /** Creates a handler that also receives the previous object, which is null for an addition. */
     public static <T> ChangeHandler<T> comparing(BiConsumer<@Nullable T, T> present, Consumer<T> gone) {
         return new ChangeHandler<>(present, gone);
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All Services of the cluster. They are watched from the first question on: most zones have no Ingress that would need them. */
+/** A cache of all Services. Its watch starts on first use, because most zones have no Ingress that needs it. */
 public final class EveryService {
     private final SharedIndexInformer<Service> informer;
     private final AtomicBoolean isWatched = new AtomicBoolean();
@@ -20,10 +20,10 @@ public final class EveryService {
     }
 
     /**
-     * Tells of what happens from now on.
+     * Registers listeners.
      *
-     * @param changedIn told the namespace of one that came, changed or went
-     * @param known told once, when {@link #areKnown} has become true
+     * @param changedIn receives the namespace of each added, changed or deleted Service
+     * @param known called once, when {@link #areKnown} becomes true
      */
     public void listen(Consumer<String> changedIn, Runnable known) {
         Consumer<Service> changed =
@@ -32,7 +32,7 @@ public final class EveryService {
         var _ = listed.thenRun(known);
     }
 
-    /** Whether what is not found is not there. */
+    /** Starts the watch if necessary, and returns whether the cache is synced. */
     public boolean areKnown() {
         if (!isWatched.getAndSet(true)) {
             var _ = informer.start().whenComplete((_, _) -> listed.complete(null));

@@ -17,14 +17,15 @@ import net.statemesh.api.ConsistentIndex;
 import net.statemesh.zone.plan.workload.Metadata;
 
 /**
- * One kind as its watch shows it, and how far behind that is. Compares resource versions as numbers, which the own engine allows: they count its writes.
+ * The informer of one kind, with checks for whether it has caught up. It compares resource versions as numbers, which
+ * requires that they count the API server's writes.
  */
 public final class Followed<T extends HasMetadata> {
     static final String BY_CONTROLLER = "controller";
 
     private final Class<T> kind;
     private final SharedIndexInformer<T> informer;
-    /** By namespace: whether the watch has shown what a list found. */
+    /** By namespace, whether the watch has caught up with a list request. */
     private final Map<String, BooleanSupplier> caughtUp = new ConcurrentHashMap<>();
 
     Followed(Class<T> kind, SharedIndexInformer<T> informer) {
@@ -32,7 +33,6 @@ public final class Followed<T extends HasMetadata> {
         this.informer = informer;
     }
 
-    /** What the index {@link #BY_CONTROLLER} files an object under. */
     static List<String> byController(HasMetadata object) {
         return List.of(object.getMetadata().getNamespace() + "/" + Metadata.controllerUid(object));
     }
@@ -41,7 +41,7 @@ public final class Followed<T extends HasMetadata> {
         return informer;
     }
 
-    /** Whether everything has been shown that was in the namespace when {@link #catchUp} was called. */
+    /** Returns whether the cache has caught up with the namespace as {@link #catchUp} listed it. */
     public boolean isCaughtUp(String namespace) {
         BooleanSupplier shown = caughtUp.get(namespace);
         return shown != null
@@ -49,7 +49,7 @@ public final class Followed<T extends HasMetadata> {
                 && (caughtUp.replace(namespace, shown, () -> true) || caughtUp.containsKey(namespace));
     }
 
-    /** Asks the API server what there is, unless that was done before. */
+    /** Lists the namespace from the API server, unless that was done since the last {@link #doubt}. */
     public void catchUp(KubernetesClient client, String namespace) {
         if (caughtUp.containsKey(namespace)) {
             return;
@@ -66,12 +66,12 @@ public final class Followed<T extends HasMetadata> {
         caughtUp.put(namespace, () -> awaited.stream().allMatch(BooleanSupplier::getAsBoolean));
     }
 
-    /** After a write of which nobody knows whether it has arrived, and for a namespace that is gone. */
+    /** Forgets that the namespace has caught up, after a write with an unknown outcome or the namespace's deletion. */
     public void doubt(String namespace) {
         caughtUp.remove(namespace);
     }
 
-    /** Becomes true when the watch has come to this version of the object. */
+    /** Returns a check that becomes true when the watch reaches this version of the object. */
     public BooleanSupplier showing(HasMetadata written) {
         ObjectKey key = ObjectKey.of(written);
         long version = version(written);
@@ -79,7 +79,7 @@ public final class Followed<T extends HasMetadata> {
                 || Long.parseLong(Objects.requireNonNullElse(informer.lastSyncResourceVersion(), "0")) >= version;
     }
 
-    /** Becomes true when the watch shows the object as deleted, or no more. */
+    /** Returns a check that becomes true when the watch shows the object as terminating or gone. */
     public BooleanSupplier past(HasMetadata seen) {
         ObjectKey key = ObjectKey.of(seen);
         String uid = Metadata.uid(seen);

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Objects;
 
 /**
- * Names one object of a kind.
+ * Identifies an object within its kind.
  *
- * @param namespace empty for objects of the whole cluster
+ * @param namespace empty for cluster-scoped objects
  */
 public record ObjectKey(String namespace, String name) {
     public static ObjectKey of(HasMetadata object) {
@@ -16,7 +16,7 @@ public record ObjectKey(String namespace, String name) {
                 object.getMetadata().getName());
     }
 
-    /** As informers write keys. */
+    /** Returns the key in the format of informers. */
     @Override
     public String toString() {
         return namespace.isEmpty() ? name : namespace + "/" + name;

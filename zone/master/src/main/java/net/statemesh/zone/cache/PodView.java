@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 
 /**
- * The pods as the watch showed them, with the master's own writes on top that the watch has not shown yet. Without it, a controller
- * that looks again before its own write comes back would make the same pod twice.
+ * Overlays the cached pods with the master's writes that the watch has not shown yet. Otherwise a controller that
+ * reconciles again too early would create a pod twice. Thread-safe.
  */
 public final class PodView {
-    /** A write that the watch has not shown after so long is forgotten: the pod came and went while the watch was away. */
+    /** Unobserved writes expire, because a pod can be created and deleted while the watch is disconnected. */
     static final Duration FORGET_AFTER = Duration.ofMinutes(1);
 
     /** A sweep reads every pod that was deleted in the last minute, which is too much for each reconciliation. */
@@ -43,7 +43,7 @@ public final class PodView {
         cache.pods().addEventHandler(new Forgetting());
     }
 
-    /** Takes down that the API server made this pod. */
+    /** Records that the pod was created. */
     public void created(Pod pod) {
         String uid = pod.getMetadata().getUid();
         created.put(uid, new Write(pod, clock.instant()));
@@ -53,24 +53,23 @@ public final class PodView {
         }
     }
 
-    /** Takes down that this pod was marked as draining. */
+    /** Records that the pod was marked as draining. */
     public void draining(Pod marked) {
         draining.put(marked.getMetadata().getUid(), new Write(marked, clock.instant()));
     }
 
-    /** Takes down that the API server was told to end this pod. */
+    /** Records that the pod's deletion was requested. */
     public void ending(Pod pod) {
         ending.put(pod.getMetadata().getUid(), new Write(pod, clock.instant()));
     }
 
-    /** Replicas of an application, whatever their owner's uid. */
+    /** Returns the application's replicas, regardless of their owner's UID. */
     public List<Pod> ofApplication(ObjectKey application) {
         return overlaid(
                 cache.podsOfApplication(application),
                 pod -> ZoneCache.applicationKey(pod).equals(application.toString()));
     }
 
-    /** Every pod in a project's namespace. */
     public List<Pod> ofProject(String project) {
         return overlaid(
                 cache.podsOfProject(project),

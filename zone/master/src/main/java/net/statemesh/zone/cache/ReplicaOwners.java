@@ -6,14 +6,17 @@ import java.util.Optional;
 import net.statemesh.api.Labels;
 import net.statemesh.zone.plan.workload.Metadata;
 
-/** Which of the master's controllers replaces a pod whose node is dead, drained or expelled. */
+/** The kinds of owners whose pods the master replaces when their node is dead, drained or no longer elected. */
 public enum ReplicaOwners {
-    /** On somebody's Kubernetes, whose own controllers see to the rest. */
+    /** In an existing cluster, whose controllers handle the other pods. */
     APPLICATIONS,
-    /** On the own engine. */
+    /** In a zone whose master runs Kubernetes workloads. */
     APPLICATIONS_AND_WORKLOADS;
 
-    /** An application by its name, a workload as {@link WorkloadKey#asOwner}; empty when nobody does. */
+    /**
+     * Returns the key of the pod's application or its {@link WorkloadKey#asOwner}, or empty if the master does not
+     * replace the pod.
+     */
     public Optional<ObjectKey> of(Pod pod) {
         String application = Metadata.labels(pod).get(Labels.APPLICATION);
         if (application != null) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The zone's settings as they are now. Settings that are removed or malformed change nothing: the last good ones stay. */
+/** The current zone settings. If their ConfigMap is deleted or malformed, the last valid settings stay in force. */
 public final class SettingsView implements Supplier<ZoneSettings> {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsView.class);
 
@@ -24,18 +24,22 @@ public final class SettingsView implements Supplier<ZoneSettings> {
     private volatile @Nullable ZoneSettings current;
     private volatile Optional<String> regionalDomain = Optional.empty();
 
-    /** @param changed told the new ones after good settings were replaced by others */
+    /**
+     * Creates the view.
+     *
+     * @param changed receives each change after the first valid settings
+     */
     public SettingsView(ZoneCache cache, Consumer<ZoneSettings> changed) {
         listeners.add(changed);
         cache.settings().addEventHandler(ChangeHandler.of(this::take, this::gone));
     }
 
-    /** Told after good settings were replaced by others. */
+    /** Registers a listener for changes after the first valid settings. */
     public void onChange(Runnable listener) {
         listeners.add(_ -> listener.run());
     }
 
-    /** Completes with the first good settings. */
+    /** Completes with the first valid settings. */
     public CompletableFuture<ZoneSettings> first() {
         return first.copy();
     }
@@ -75,6 +79,6 @@ public final class SettingsView implements Supplier<ZoneSettings> {
     }
 
     private String effect() {
-        return current == null ? "nothing starts before they are good" : "the last good ones stay in force";
+        return current == null ? "no controller starts until they are valid" : "the last valid settings stay in force";
     }
 }

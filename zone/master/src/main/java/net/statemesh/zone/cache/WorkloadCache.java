@@ -29,7 +29,9 @@ import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.plan.workload.Stock;
 import org.jspecify.annotations.Nullable;
 
-/** Watches Kubernetes' workload kinds, beside the pods, nodes, projects and applications of the {@link ZoneCache}. */
+/**
+ * Watches Kubernetes' workload kinds, and shares the pods, nodes, projects and applications of the {@link ZoneCache}.
+ */
 public final class WorkloadCache implements Stock, AutoCloseable {
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             Deployment.class,
@@ -48,7 +50,6 @@ public final class WorkloadCache implements Stock, AutoCloseable {
     private final ZoneCache zone;
     private @Nullable CompletableFuture<Void> started;
 
-    /** Sees nothing of its own before it is started. */
     public WorkloadCache(KubernetesClient client, ZoneCache zone) {
         this.zone = zone;
         KINDS.forEach(kind -> watch(client, kind));
@@ -65,7 +66,7 @@ public final class WorkloadCache implements Stock, AutoCloseable {
         return zone;
     }
 
-    /** Completes when all objects were seen once; a second call starts nothing. */
+    /** Starts the watches once, and completes when they have synced. */
     public synchronized CompletableFuture<Void> start() {
         if (started == null) {
             started = CompletableFuture.allOf(KINDS.stream()
@@ -75,7 +76,7 @@ public final class WorkloadCache implements Stock, AutoCloseable {
         return started.copy();
     }
 
-    @SuppressWarnings("unchecked") // each is kept under its own kind
+    @SuppressWarnings("unchecked") // Each entry is stored under its own kind.
     public <T extends HasMetadata> Followed<T> of(Class<T> kind) {
         return (Followed<T>) Objects.requireNonNull(followed.get(kind), kind::getName);
     }
@@ -99,7 +100,7 @@ public final class WorkloadCache implements Stock, AutoCloseable {
         return of(kind).controlledBy(namespace, uid);
     }
 
-    /** What people made: the Deployment above a ReplicaSet, the CronJob above a Job, else the workload itself. */
+    /** Returns the Deployment of a ReplicaSet, the CronJob of a Job, or else the workload itself. */
     public WorkloadKey topOf(WorkloadKey key) {
         return find(key).flatMap(WorkloadKey::above).orElse(key);
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.plan.workload.Workload;
 
-/** Names one workload. */
+/** Identifies a workload. */
 public record WorkloadKey(Workload kind, String namespace, String name) {
     public static WorkloadKey of(Workload kind, HasMetadata object) {
         return new WorkloadKey(
@@ -21,7 +21,7 @@ public record WorkloadKey(Workload kind, String namespace, String name) {
                         .map(kind -> new WorkloadKey(kind, object.getMetadata().getNamespace(), owner.getName())));
     }
 
-    /** Empty for an application. */
+    /** Reverses {@link #asOwner}, or returns empty for an application's key. */
     public static Optional<WorkloadKey> ofOwner(ObjectKey owner) {
         String[] parts = owner.name().split("/", 2);
         return parts.length == 1
@@ -29,7 +29,7 @@ public record WorkloadKey(Workload kind, String namespace, String name) {
                 : Workload.ofKind(parts[0]).map(kind -> new WorkloadKey(kind, owner.namespace(), parts[1]));
     }
 
-    /** Among the names of applications, none of which has a slash: {@code KIND/NAME}. */
+    /** Returns a key named {@code KIND/NAME}, which cannot collide with an application's name. */
     public ObjectKey asOwner() {
         return new ObjectKey(namespace, kind.kind() + "/" + name);
     }

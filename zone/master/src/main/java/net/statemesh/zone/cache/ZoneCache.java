@@ -42,14 +42,14 @@ import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches every object that a controller or the scheduler looks at. Nothing is polled: there is no resync. */
+/** The informers that the controllers and the scheduler share. They retry failed watches and never resync. */
 public final class ZoneCache implements AutoCloseable {
     /** Index of pods by {@code namespace/application}. */
     private static final String BY_APPLICATION = "application";
 
     private static final String BY_NODE = "node";
 
-    /** A selection by it needs the right to this name alone. */
+    /** Selecting by this field requires RBAC permission for that one name only. */
     private static final String NAME = "metadata.name";
 
     private static final String BY_POLICY_ENFORCEMENT = "policy-enforcement";
@@ -79,15 +79,18 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<CustomDomain> domains;
     private final SharedIndexInformer<ConfigMap> settings;
 
-    /** With all nodes of the cluster. */
     public ZoneCache(KubernetesClient client) {
         this(client, "");
     }
 
-    /** @param zoneNodes label selector of the nodes that are the zone's; no controller sees another; empty: all */
+    /**
+     * Creates the cache.
+     *
+     * @param zoneNodes the label selector of the nodes that controllers see, or empty for all
+     */
     public ZoneCache(KubernetesClient api, String zoneNodes) {
         KubernetesClient client = Informers.listClient(api);
-        // Their managed fields tell who has changed a spec.
+        // Applications keep their managed fields, which show who changed a spec.
         applications =
                 retrying(Informers.paged(client.resources(Application.class).inAnyNamespace()));
         applicationIndex = new ApplicationIndex(applications);
@@ -127,7 +130,7 @@ public final class ZoneCache implements AutoCloseable {
                 prepare(client.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP));
     }
 
-    /** Completes when all objects were seen once. Keeps trying while the API server is away. */
+    /** Starts the watches and completes when they have synced. Retries while the API server is unavailable. */
     public CompletableFuture<Void> start() {
         return CompletableFuture.allOf(all().stream()
                 .map(informer -> informer.start().toCompletableFuture())
@@ -194,7 +197,7 @@ public final class ZoneCache implements AutoCloseable {
         return roleBindings;
     }
 
-    /** Those of applications. */
+    /** Returns only the Services of applications. */
     public SharedIndexInformer<Service> services() {
         return services;
     }
@@ -219,7 +222,7 @@ public final class ZoneCache implements AutoCloseable {
         return ingressClasses;
     }
 
-    /** Whether the zone was installed on its own engine, where no Kubernetes has controllers and a scheduler of its own. */
+    /** Returns whether the zone runs on the embedded API server. */
     public boolean isOwnEngine() {
         return hasEngine(ZoneManifests.OWN_ENGINE);
     }
@@ -247,27 +250,28 @@ public final class ZoneCache implements AutoCloseable {
         return system != null && engine.equals(Metadata.annotations(system).get(Annotations.ENGINE));
     }
 
-    /** The ConfigMap of the zone's settings alone. */
     public SharedIndexInformer<ConfigMap> settings() {
         return settings;
     }
 
-    /** Releases labelled as those of this application, also those of a deleted one of the same name. */
+    /** Returns the releases with the application's label, including those of a deleted namesake. */
     public List<Release> releasesOfApplication(ObjectKey application) {
         return ConsistentIndex.read(releases.getIndexer(), BY_APPLICATION, application.toString());
     }
 
-    /** The same of runs. */
+    /** Returns the runs with the application's label, including those of a deleted namesake. */
     public List<Run> runsOfApplication(ObjectKey application) {
         return ConsistentIndex.read(runs.getIndexer(), BY_APPLICATION, application.toString());
     }
 
-    /** Pods labelled as replicas of this application, also those of a deleted one of the same name. */
+    /** Returns the replicas with the application's label, including those of a deleted namesake. */
     public List<Pod> podsOfApplication(ObjectKey application) {
         return ConsistentIndex.read(pods.getIndexer(), BY_APPLICATION, application.toString());
     }
 
-    /** A node of a dedicated cluster does not report it, and starts no pod without it. */
+    /**
+     * Includes nodes that report nothing, except in a dedicated cluster, whose nodes start no pod without enforcement.
+     */
     public List<Node> nodesWithoutPolicyEnforcement() {
         return (isDedicatedCluster() ? Stream.of("false") : Stream.of("false", UNREPORTED))
                 .flatMap(value -> ConsistentIndex.read(nodes.getIndexer(), BY_POLICY_ENFORCEMENT, value).stream())
@@ -287,7 +291,10 @@ public final class ZoneCache implements AutoCloseable {
         return ConsistentIndex.read(pods.getIndexer(), Cache.NAMESPACE_INDEX, project);
     }
 
-    /** {@code namespace/application} of what an application owns; empty for anything else, such as the pod of a run. */
+    /**
+     * Returns {@code namespace/application} from the object's label, or an empty string if it has none or is the pod of
+     * a run.
+     */
     public static String applicationKey(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         String application = labels == null ? null : labels.get(Labels.APPLICATION);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the master knows of the zone: objects that it watches, and its own writes that the watch has not shown yet. */
+/** The master's informer caches, and overlays of its writes that the watches have not shown yet. */
 @NullMarked
 package net.statemesh.zone.cache;
 

@@ -37,16 +37,16 @@ import org.shredzone.acme4j.toolbox.JoseUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The zone's account with each authority. Its key is in a Secret that routers cannot read. */
+/** The zone's ACME account with each CA. The account key is in a Secret that routers cannot read. */
 final class Accounts {
     private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
     private static final String SECRET = "acme-account";
-    /** Written by the zone's administrator: for the host of an authority, the id and the key of an account that it has given out. */
+    /** The administrator's Secret that maps a CA's host to the key ID and HMAC key of an external account. */
     private static final String BINDINGS = "acme-bindings";
 
     private static final Pattern BINDING = Pattern.compile("([!-~]+)\\s+((?:[-+/\\w]{4}){8,}+(?:[-+/\\w]{2,3})?)=*");
     private static final String KEYS = "keys";
-    private static final Duration CONNECTING = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
     private final Map<String, Known> accounts = new ConcurrentHashMap<>();
@@ -134,7 +134,7 @@ final class Accounts {
         accounts.remove(directory);
     }
 
-    /** What follows the token in the answer to HTTP-01. */
+    /** Returns the key thumbprint, which follows the token in an HTTP-01 response. */
     String thumbprint() throws IOException {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(keys().getPublic()));
     }
@@ -164,7 +164,7 @@ final class Accounts {
         HttpClient known = clientsByRoots.get(roots);
         if (known == null) {
             HttpClient.Builder builder =
-                    HttpClient.newBuilder().connectTimeout(CONNECTING).followRedirects(HttpClient.Redirect.NORMAL);
+                    HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL);
             known = (roots.isEmpty() ? builder : builder.sslContext(trusting(roots))).build();
             clientsByRoots.put(roots, known);
         }

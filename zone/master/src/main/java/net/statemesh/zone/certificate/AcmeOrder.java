@@ -29,11 +29,11 @@ import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
-/** One order with one authority (RFC 8555, 7.4), from wherever the last master has left it. The wildcard is proven by DNS, a domain by HTTP. */
+/** Places an ACME order (RFC 8555, 7.4), or resumes the stored one. Wildcards use DNS-01, and other domains HTTP-01. */
 record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettings zone, boolean isWildcard) {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** The chain, and its key. */
+    /** Returns the issued chain and its key. */
     Identity complete() throws AcmeException, IOException, InterruptedException {
         String[] begun = kept.get(KeptCertificate.ORDER).split(" ", 2);
         Order order = begun[0].equals(directory)
@@ -43,18 +43,18 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
         order.fetch();
         if (order.getStatus() == Status.PENDING) {
             prove(order.getAuthorizations());
-            order.waitUntilReady(PATIENCE);
+            order.waitUntilReady(TIMEOUT);
         }
         if (order.getStatus() == Status.READY) {
             order.execute(keys);
         }
-        if (order.waitForCompletion(PATIENCE) != Status.VALID) {
-            throw new AcmeException(words(order.getError(), "the CA marked the order as invalid"));
+        if (order.waitForCompletion(TIMEOUT) != Status.VALID) {
+            throw new AcmeException(describe(order.getError(), "the CA marked the order as invalid"));
         }
         return new Identity(order.getCertificate().getCertificateChain(), keys.getPrivate());
     }
 
-    /** One that names the certificate that it replaces is free of the authority's limits. */
+    /** Places an order. Naming the certificate that it replaces exempts it from the CA's rate limits. */
     private Order place() throws AcmeException {
         Optional<X509Certificate> old =
                 kept.certificate().filter(_ -> kept.get(KeptCertificate.ISSUER).equals(directory));
@@ -67,7 +67,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             if (!names || e instanceof AcmeRateLimitedException) {
                 throw e;
             }
-            order = builder().create(); // an order that has failed may count as its replacement
+            order = builder().create(); // The CA may count a failed order as the replacement.
         }
         kept.write(Map.of(
                 KeptCertificate.ORDER,
@@ -106,7 +106,7 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             }
         }
         if (isWildcard()) {
-            // the wildcard and the domain itself share one name, so both values stand at once
+            // The wildcard and the domain share one TXT name, so both values are published together.
             List<String> values = challenges.stream()
                     .map(each -> ((Dns01Challenge) each).getDigest())
                     .toList();
@@ -119,13 +119,13 @@ record AcmeOrder(Login login, String directory, KeptCertificate kept, ZoneSettin
             }
         }
         for (Challenge each : challenges) {
-            if (each.waitForCompletion(PATIENCE) != Status.VALID) {
-                throw new AcmeException(words(each.getError(), "the CA did not accept the challenge response"));
+            if (each.waitForCompletion(TIMEOUT) != Status.VALID) {
+                throw new AcmeException(describe(each.getError(), "the CA did not accept the challenge response"));
             }
         }
     }
 
-    private static String words(Optional<Problem> problem, String otherwise) {
+    private static String describe(Optional<Problem> problem, String otherwise) {
         return problem.map(Problem::toString).orElse(otherwise);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A domain's Secret: its certificate, and the state that the next master needs to resume an order. Each change is written immediately. */
 final class KeptCertificate {
-    /** Directory of the authority that has issued the certificate. */
+    /** The directory URL of the issuing CA. */
     static final String ISSUER = "issuer";
 
     static final String RENEW_AT = "renew-at";
@@ -36,7 +36,7 @@ final class KeptCertificate {
     static final String REQUEST = "request";
 
     static final String TROUBLE = "trouble";
-    /** The directory of its authority, a space, and its URL. */
+    /** The order in progress: the CA's directory, a space, and the order's URL. */
     static final String ORDER = "order";
 
     static final String ORDER_KEYS = "order-keys";
@@ -58,7 +58,7 @@ final class KeptCertificate {
         return domain;
     }
 
-    /** Empty where there is none. */
+    /** Returns an empty string for a missing key. */
     String get(String key) {
         return CertificateSecrets.text(secret, key);
     }

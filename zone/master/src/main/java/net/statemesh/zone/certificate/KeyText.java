@@ -11,7 +11,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import net.statemesh.identity.CertificateAuthority;
 
-/** A pair of EC keys as one line, for a Secret. */
+/** Encodes an EC key pair as one line for a Secret. */
 final class KeyText {
     private KeyText() {}
 

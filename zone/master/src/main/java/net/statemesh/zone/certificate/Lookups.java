@@ -28,14 +28,14 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
-/** Asks DNS, without a cache of its own. */
+/** Sends DNS queries without caching. */
 record Lookups(Resolver resolver) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration SPREADING = Duration.ofSeconds(20);
+    private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(20);
     /** The name servers of the other zones learn a regional challenge through their gateways, which poll twice a second. */
-    private static final Duration REGIONAL_SPREADING = Duration.ofSeconds(5);
+    private static final Duration REGIONAL_PROPAGATION = Duration.ofSeconds(5);
 
-    private static final Duration LOOKS = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     static Lookups of(ZoneSettings zone) {
         Resolver resolver = ListenAddress.parse(zone.edge().resolver())
@@ -45,14 +45,14 @@ record Lookups(Resolver resolver) {
         return new Lookups(resolver);
     }
 
-    /** IOException where DNS gives no answer, which is not the same as a "no". */
+    /** Throws IOException if a query fails, which is different from a name without records. */
     DomainCheck.Records records(String domain) throws IOException {
-        List<Record> chain = ask(domain, Type.A);
+        List<Record> chain = query(domain, Type.A);
         return new DomainCheck.Records(
                 of(chain, CNAMERecord.class)
                         .map(alias -> lower(alias.getTarget().toString(true)))
                         .toList(),
-                addresses(chain, ask(domain, Type.AAAA)),
+                addresses(chain, query(domain, Type.AAAA)),
                 texts(DomainCheck.PROOF + domain).stream()
                         .map(text -> lower(text).replaceFirst("\\.$", ""))
                         .toList(),
@@ -60,7 +60,7 @@ record Lookups(Resolver resolver) {
     }
 
     List<String> addresses(String host) throws IOException {
-        return addresses(ask(host, Type.A), ask(host, Type.AAAA));
+        return addresses(query(host, Type.A), query(host, Type.AAAA));
     }
 
     private static List<String> addresses(List<Record> four, List<Record> six) {
@@ -73,14 +73,14 @@ record Lookups(Resolver resolver) {
     }
 
     private List<String> texts(String name) throws IOException {
-        return of(ask(name, Type.TXT), TXTRecord.class)
+        return of(query(name, Type.TXT), TXTRecord.class)
                 .map(text -> String.join("", text.getStrings()))
                 .toList();
     }
 
     /** The nearest name that has CAA records decides (RFC 8659, 3). */
     private List<String> authorities(String domain) throws IOException {
-        List<CAARecord> found = of(ask(domain, Type.CAA), CAARecord.class).toList();
+        List<CAARecord> found = of(query(domain, Type.CAA), CAARecord.class).toList();
         String parent = domain.substring(domain.indexOf('.') + 1);
         return found.isEmpty() && parent.contains(".")
                 ? authorities(parent)
@@ -90,7 +90,7 @@ record Lookups(Resolver resolver) {
                         .toList();
     }
 
-    private List<Record> ask(String name, int type) throws IOException {
+    private List<Record> query(String name, int type) throws IOException {
         Message answer =
                 resolver.send(Message.newQuery(Record.newRecord(Name.fromString(name, Name.root), type, DClass.IN)));
         if (answer.getRcode() != Rcode.NOERROR && answer.getRcode() != Rcode.NXDOMAIN) {
@@ -100,22 +100,22 @@ record Lookups(Resolver resolver) {
     }
 
     /**
-     * Until each of the zone's name servers gives these values. Not for long: a master may be unable to reach an address that the authority
-     * reaches well, and then that one's word counts.
+     * Waits until every name server of the zone serves the values. It continues after a timeout, because the CA may
+     * reach a server that the master cannot.
      */
     static void awaitProofs(ZoneSettings zone, String domain, List<String> values) throws InterruptedException {
-        long deadline = System.nanoTime() + SPREADING.toNanos();
+        long deadline = System.nanoTime() + PROPAGATION_TIMEOUT.toNanos();
         for (String address : zone.edge().nameServerAddresses()) {
             Resolver server = new SimpleResolver(new InetSocketAddress(
                     InetAddress.ofLiteral(address), zone.edge().dnsPort()));
             server.setTimeout(TIMEOUT);
             while (System.nanoTime() - deadline < 0
                     && !new Lookups(server).gives("_acme-challenge." + domain, values)) {
-                Thread.sleep(LOOKS);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
         if (!domain.equals(Hostnames.suffix(zone))) {
-            Thread.sleep(REGIONAL_SPREADING);
+            Thread.sleep(REGIONAL_PROPAGATION);
         }
     }
 

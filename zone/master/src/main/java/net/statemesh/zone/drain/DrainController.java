@@ -16,7 +16,7 @@ import net.statemesh.zone.queue.Workers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says on each drained node which replicas are still there. Who moves them is the controller of each one's owner. */
+/** Reports a drain's progress in the node condition Drained. The controllers of the pods' owners move the pods. */
 public final class DrainController implements AutoCloseable {
     private static final int WORKERS = 1;
     private static final Logger LOG = LoggerFactory.getLogger(DrainController.class);
@@ -33,7 +33,11 @@ public final class DrainController implements AutoCloseable {
         this(client, cache, events, ReplicaOwners.APPLICATIONS, clock);
     }
 
-    /** @param owners whose pods a drain waits for */
+    /**
+     * Starts the controller.
+     *
+     * @param owners the owners whose pods a drain waits for
+     */
     public DrainController(
             KubernetesClient client, ZoneCache cache, EventRecorder events, ReplicaOwners owners, Clock clock) {
         this.owners = owners;
@@ -41,7 +45,7 @@ public final class DrainController implements AutoCloseable {
         this.cache = cache;
         this.events = events;
         this.clock = clock;
-        cache.nodes().addEventHandler(ChangeHandler.of(node -> addIfWorthALook(node), gone -> {}));
+        cache.nodes().addEventHandler(ChangeHandler.of(node -> addIfDrained(node), gone -> {}));
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podChanged));
         this.workers = Workers.start("drain", WORKERS, queue, this::reconcile);
     }
@@ -55,11 +59,11 @@ public final class DrainController implements AutoCloseable {
         String name = pod.getSpec().getNodeName();
         Node node = name == null ? null : cache.nodes().getIndexer().getByKey(name);
         if (node != null) {
-            addIfWorthALook(node);
+            addIfDrained(node);
         }
     }
 
-    private void addIfWorthALook(Node node) {
+    private void addIfDrained(Node node) {
         if (DrainedNodes.by(node).isPresent() || DrainProgress.condition(node).isPresent()) {
             queue.add(node.getMetadata().getName());
         }
@@ -70,11 +74,10 @@ public final class DrainController implements AutoCloseable {
         if (node == null) {
             return;
         }
-        DrainProgress.of(node, cache.podsOnNode(name), owners).ifPresent(progress -> say(node, progress));
+        DrainProgress.of(node, cache.podsOnNode(name), owners).ifPresent(progress -> writeCondition(node, progress));
     }
 
-    /** A conflict brings the node back here. */
-    private void say(Node node, DrainProgress progress) {
+    private void writeCondition(Node node, DrainProgress progress) {
         NodeMark mark = new NodeMark(ConditionTypes.DRAINED, progress.status(), progress.reason(), progress.message());
         if (mark.bringUpToDate(client, node, clock.instant())) {
             LOG.info("node={} drain={} {}", node.getMetadata().getName(), progress.reason(), progress.message());

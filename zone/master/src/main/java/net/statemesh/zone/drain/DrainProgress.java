@@ -14,19 +14,19 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.zone.cache.ReplicaOwners;
 
 /**
- * How far the drain of a node has come, as its condition {@code Drained} says it. Pure.
+ * The content of a node's {@code Drained} condition.
  *
- * @param status {@code True} when no replica is left, and volumes can do without the node
+ * @param status {@code True} when no replica is left and no volume needs the node
  */
 record DrainProgress(String status, String reason, String message) {
     private static final int MAX_NAMED = 10;
 
-    /** What the condition should say; empty when there is nothing to say about this node. */
+    /** Returns the desired condition, or empty if the node was never drained. */
     static Optional<DrainProgress> of(Node node, Collection<Pod> pods, ReplicaOwners owners) {
         Optional<String> by = DrainedNodes.by(node);
         if (by.isEmpty()) {
             return condition(node)
-                    .map(said -> new DrainProgress("False", Reason.UNCORDONED, "replicas may come to this node again"));
+                    .map(said -> new DrainProgress("False", Reason.UNCORDONED, "the node accepts new replicas again"));
         }
         List<String> left = pods.stream()
                 .filter(pod -> node.getMetadata().getName().equals(pod.getSpec().getNodeName()))

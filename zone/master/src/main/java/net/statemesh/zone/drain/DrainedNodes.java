@@ -10,14 +10,18 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.node.OtherNodes;
 import org.jspecify.annotations.Nullable;
 
-/** Which nodes are to be left by all replicas: those that are drained, and those that are not the zone's any more. */
+/** Identifies the nodes that all replicas must leave: those being drained, and those no longer in the zone. */
 public final class DrainedNodes {
-    private static final String SETTINGS = "the zone's settings, which choose other nodes";
+    private static final String SETTINGS = "the zone's node selector, which excludes it";
 
     private final ZoneCache cache;
     private final OtherNodes others;
 
-    /** @param changed told the name of a node that is to be left from now on, or no longer */
+    /**
+     * Starts watching.
+     *
+     * @param changed receives the name of a node whose drain starts or stops
+     */
     public DrainedNodes(ZoneCache cache, OtherNodes others, Consumer<String> changed) {
         this.cache = cache;
         this.others = others;
@@ -31,7 +35,7 @@ public final class DrainedNodes {
                         gone -> {}));
     }
 
-    /** Who wants this node to be left; empty: nobody. */
+    /** Returns the actor that drains the node, if any. */
     public Optional<String> by(String node) {
         return others.has(node)
                 ? Optional.of(SETTINGS)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Planned maintenance: which nodes are to be left by all replicas, and how far that has come. */
+/** Tracks which nodes are being drained, and reports their progress. */
 @NullMarked
 package net.statemesh.zone.drain;
 

@@ -23,12 +23,15 @@ import net.statemesh.zone.exact.ServerSideApply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the chain who is elected, and keeps the answer in the zone. It has no age: while the chain is away, the last one holds. */
+/**
+ * Polls the chain for the elected node set and stores it in a ConfigMap. The last result stays in force while the chain
+ * is unavailable.
+ */
 public final class ElectionController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionController.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** The chain's node reads a tower for each. */
+    /** The chain node reads one tower for each node. */
     private static final Duration PAUSE_PER_NODE = Duration.ofMillis(10);
 
     private final KubernetesClient client;
@@ -39,7 +42,7 @@ public final class ElectionController implements AutoCloseable {
     private final Daemon daemon;
     private long emptyEpoch;
 
-    /** When it returns, {@code seats} are as the leader before has left them. */
+    /** Loads the stored node set into {@code seats} before it returns. */
     public ElectionController(
             KubernetesClient client,
             ZoneCache cache,
@@ -67,7 +70,7 @@ public final class ElectionController implements AutoCloseable {
             return kept == null ? NodeSet.NONE : NodeSet.from(kept);
         } catch (IllegalArgumentException e) {
             LOG.warn(
-                    "the kept node set is malformed, so all nodes are used until the chain responds: {}",
+                    "the stored node set is malformed, so all nodes are used until the chain responds: {}",
                     e.getMessage());
             return NodeSet.NONE;
         }
@@ -98,7 +101,7 @@ public final class ElectionController implements AutoCloseable {
         }
     }
 
-    /** Written before anybody acts on it, so that the next leader does not take it back. */
+    /** Stores the node set before any controller acts on it, so that the next leader does not revert it. */
     private void adopt(NodeSet next) {
         ConfigMap written = next.toConfigMap();
         client.configMaps()

@@ -25,9 +25,12 @@ import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.plan.workload.Pods;
 import net.statemesh.zone.scheduler.PodRequest;
 
-/** Lets applications and workloads leave the nodes that the chain has expelled, a few at a time. Who moves the replicas is each one's own controller. */
+/**
+ * Chooses, a few at a time, the applications and workloads that must leave nodes which the chain has expelled. Their
+ * own controllers move the pods.
+ */
 public final class Evacuation implements AutoCloseable {
-    private static final Duration LOOKS = Duration.ofMillis(500);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
 
     private final ZoneCache cache;
     private final Seats seats;
@@ -38,24 +41,27 @@ public final class Evacuation implements AutoCloseable {
     private final Daemon daemon;
     private volatile Set<ObjectKey> moving = Set.of();
 
-    /** @param changed told an application whose turn begins or ends */
     public Evacuation(ZoneCache cache, Seats seats, Consumer<ObjectKey> changed, Clock clock) {
         this(cache, seats, ReplicaOwners.APPLICATIONS, changed, clock);
     }
 
-    /** @param changed told an owner, as {@code owners} names it, whose turn begins or ends */
+    /**
+     * Starts the evacuation.
+     *
+     * @param changed receives the key of an owner whose turn begins or ends
+     */
     public Evacuation(ZoneCache cache, Seats seats, ReplicaOwners owners, Consumer<ObjectKey> changed, Clock clock) {
         this.owners = owners;
         this.cache = cache;
         this.seats = seats;
         this.changed = changed;
         this.clock = clock;
-        look(); // before controllers take back the moves of the leader before
+        update(); // This must run before controllers could cancel the previous leader's moves.
         seats.listen(() -> moving.forEach(changed));
-        daemon = Daemon.start("evacuation", Set.of(), this::look);
+        daemon = Daemon.start("evacuation", Set.of(), this::update);
     }
 
-    /** Who wants this application to leave this node now; empty: nobody. */
+    /** Returns why the application must leave the node now, or empty if it need not. */
     public Optional<String> by(ObjectKey application, String node) {
         Seat seat = seats.current().seatOf(node);
         return seat.state().isExpelled() && moving.contains(application)
@@ -63,7 +69,7 @@ public final class Evacuation implements AutoCloseable {
                 : Optional.empty();
     }
 
-    private Duration look() {
+    private Duration update() {
         NodeSet set = seats.current();
         Set<ObjectKey> before = moving;
         Set<ObjectKey> now = moves.next(stranded(set), set.elected(), clock.instant());
@@ -71,7 +77,7 @@ public final class Evacuation implements AutoCloseable {
         Stream.concat(before.stream(), now.stream())
                 .filter(key -> before.contains(key) != now.contains(key))
                 .forEach(changed);
-        return LOOKS;
+        return INTERVAL;
     }
 
     private SequencedSet<ObjectKey> stranded(NodeSet set) {

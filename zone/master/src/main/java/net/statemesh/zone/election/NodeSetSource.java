@@ -6,13 +6,14 @@ import java.util.Optional;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.node.NodeSet;
 
-/** The chain, as far as a master knows it. One thread at a time. */
+/** Reads election results from the chain. It is called by one thread at a time. */
 @FunctionalInterface
 public interface NodeSetSource {
     /**
-     * The latest election of a zone; empty before the first one and while one is under way. StateMeshException when the chain does not answer.
+     * Returns the zone's latest election, or empty before the first and while one is in progress. Throws
+     * StateMeshException if the chain does not respond.
      *
-     * @param nodeKeys by the names of the zone's nodes: what each says that its key is, which may be any text
+     * @param nodeKeys the unvalidated key that each node claims, by node name
      */
     Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys);
 }

@@ -14,7 +14,7 @@ import net.statemesh.zone.node.NodeMark;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
-/** Says on each node what the chain has decided about it, and writes down when that changes. */
+/** Writes each node's election status to its Elected condition, and records an Event when it changes. */
 public final class SeatMarks implements AutoCloseable {
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -37,7 +37,6 @@ public final class SeatMarks implements AutoCloseable {
         workers = Workers.start("seats", 1, queue, this::reconcile);
     }
 
-    /** A conflict brings the node back here. */
     private void reconcile(String name) {
         Node node = cache.nodes().getIndexer().getByKey(name);
         if (node == null) {

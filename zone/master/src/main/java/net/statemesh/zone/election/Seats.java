@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
 
-/** The node set that the leading master goes by, for all its controllers. */
+/** The current node set (each node's election status), shared by the leader's controllers. */
 public final class Seats {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile NodeSet set = NodeSet.NONE;
@@ -16,7 +16,7 @@ public final class Seats {
         return set.seatOf(node.getMetadata().getName());
     }
 
-    /** Told after each change. */
+    /** Registers a listener that runs after each change. */
     public void listen(Runnable listener) {
         listeners.add(listener);
     }

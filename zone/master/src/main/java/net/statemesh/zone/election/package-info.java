@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The zone does what the chain says: which nodes get work, and which lose it. */
+/** Applies the chain's node elections: which nodes get new pods, and which are evacuated. */
 @NullMarked
 package net.statemesh.zone.election;
 

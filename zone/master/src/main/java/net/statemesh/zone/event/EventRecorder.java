@@ -16,14 +16,11 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
 
 /**
- * Writes events in the background, those of different objects side by side: each is durable when it is answered, so one writer alone would
- * wait for the disk most of the time. When the API server is away for long, waiting events are dropped and logged: recording must never
- * hold up the work itself.
+ * Writes Events in the background. Different objects use parallel writers, because each write waits for the API
+ * server's disk. Recording never blocks: during a long outage, queued Events are dropped and logged.
  */
 public final class EventRecorder implements AutoCloseable {
-    /** Event type of what is as it should be. */
     public static final String NORMAL = "Normal";
-    /** Event type of trouble. */
     public static final String WARNING = "Warning";
 
     static final int WRITERS = 4;
@@ -43,7 +40,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /**
-     * Takes an event down; it is written soon.
+     * Queues an Event.
      *
      * @param reason one of {@link net.statemesh.api.Reason}
      */
@@ -85,7 +82,7 @@ public final class EventRecorder implements AutoCloseable {
                 .build();
     }
 
-    /** Writes what waits no more; whoever closes is about to end the process. */
+    /** Stops the writers and discards queued Events. */
     @Override
     public void close() {
         writers.forEach(EventWriter::close);

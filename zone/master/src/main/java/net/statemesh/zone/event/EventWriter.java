@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the events of some objects in the background, one after another. A repeated one raises the count of the first. */
+/** Writes Events sequentially in the background. A repeated Event increments the count of the first. */
 final class EventWriter implements AutoCloseable {
     static final int MAX_WAITING = 1000;
     static final int MAX_REMEMBERED = 1000;
-    /** First digit of the codes of answers that will not be better the next time: the namespace is gone, for example. */
+    /** The first digit of status codes that are not retried, for example for a deleted namespace. */
     private static final int CLIENT_ERROR = 4;
 
     private static final int NOT_FOUND = 404;
@@ -77,10 +77,10 @@ final class EventWriter implements AutoCloseable {
         }
     }
 
-    /** Gives false when the first event has expired. */
+    /** Returns false if the first Event has expired. */
     private boolean raiseCount(Event event, Written before) {
         try {
-            // by the object: by its name alone the client would read it first
+            // Given only a name, the client would read the Event first.
             client.resource(new EventBuilder()
                             .withNewMetadata()
                             .withNamespace(event.getMetadata().getNamespace())

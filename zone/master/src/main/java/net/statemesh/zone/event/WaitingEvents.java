@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Events in the order in which they happened, up to a number of them. When there are more, the oldest that tell of no trouble make room. */
+/** A bounded FIFO queue of Events. When full, it drops the oldest Normal Event, or else the oldest Warning. */
 final class WaitingEvents {
     private final int limit;
     private final Deque<Event> events = new ArrayDeque<>();
@@ -20,7 +20,7 @@ final class WaitingEvents {
         this.limit = limit;
     }
 
-    /** Gives the one that made room, if any. */
+    /** Returns the dropped Event, if any. */
     Optional<Event> add(Event event) {
         lock.lock();
         try {
@@ -33,7 +33,6 @@ final class WaitingEvents {
         }
     }
 
-    /** Waits for one. */
     Event take() throws InterruptedException {
         lock.lockInterruptibly();
         try {

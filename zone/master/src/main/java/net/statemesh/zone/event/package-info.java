@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Events of the Kubernetes API: the record of what was done, why and by whom. */
+/** Records Kubernetes Events. */
 @NullMarked
 package net.statemesh.zone.event;
 

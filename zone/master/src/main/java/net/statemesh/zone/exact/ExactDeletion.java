@@ -9,35 +9,35 @@ import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * Deletes an object as it was seen. A request that arrives late, from a leader that is none any more for example, must end neither
- * another object of the same name nor one about which more is known by now.
+ * Deletes objects with preconditions. A late request, for example from a former leader, must not delete another object
+ * with the same name or one that has changed.
  */
 public final class ExactDeletion {
     private static final long AT_ONCE = 0;
 
     private ExactDeletion() {}
 
-    /** This very object, whatever it says by now. Nothing happens when it is gone. */
+    /** Deletes the object with this UID in any version. Does nothing if it is gone. */
     public static void delete(KubernetesClient client, HasMetadata seen) {
         send(client, seen, preconditions(seen).build());
     }
 
-    /** This very pod, with the time to end that it asks for. Fabric8's exception with code 409 when it was changed meanwhile. */
+    /** Deletes the pod with its own grace period. Fails with status 409 if it has changed. */
     public static void end(KubernetesClient client, Pod seen) {
         send(client, seen, unchanged(seen).build());
     }
 
-    /** The same for a pod whose node is gone: nobody is left to confirm its end. */
+    /** Force-deletes the unchanged pod, for a node that cannot confirm its termination. */
     public static void endAtOnce(KubernetesClient client, Pod seen) {
         send(client, seen, unchanged(seen).withGracePeriodSeconds(AT_ONCE).build());
     }
 
-    /** This very object as it was seen, and in the background what it owns: some kinds would leave that behind. */
+    /** Deletes the unchanged object and, in the background, its dependents, which some kinds would otherwise orphan. */
     public static void deleteWithDependents(KubernetesClient client, HasMetadata seen) {
         send(client, seen, unchanged(seen).withPropagationPolicy("Background").build());
     }
 
-    /** As {@link #end}, if the pod's disruption budget allows it; else Fabric8's exception with code 429. */
+    /** Like {@link #end}, but fails with status 429 if the pod's disruption budget forbids it. */
     public static void evict(KubernetesClient client, Pod seen) {
         client.raw(
                 path(seen) + "/eviction",

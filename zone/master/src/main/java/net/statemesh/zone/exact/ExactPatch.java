@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Changes an object of a built-in kind as it was seen: the patch names its uid and version, so that neither another object of the same
- * name nor a newer state is written over. Otherwise Fabric8's exception, with code 409 or 422.
+ * Patches objects of built-in kinds with their UID and resource version as preconditions. A patch of a replaced or
+ * changed object fails with status 409 or 422.
  */
 public final class ExactPatch {
     private static final PatchContext STRATEGIC = PatchContext.of(PatchType.STRATEGIC_MERGE);
@@ -28,7 +28,7 @@ public final class ExactPatch {
         return patch(client, client.resource(seen), Map.of("metadata", metadata));
     }
 
-    /** Changes fields of the status; conditions are merged by their types. */
+    /** Patches status fields. Conditions are merged by type. */
     public static <T extends HasMetadata> T status(KubernetesClient client, T seen, Map<String, ?> changes) {
         return patch(
                 client,
@@ -36,12 +36,12 @@ public final class ExactPatch {
                 Map.of("metadata", identity(seen), "status", changes));
     }
 
-    /** Changes the fields in which the two differ and no other, so that what this client does not know of an object stays as it is. */
+    /** Patches only the fields that differ, which preserves fields unknown to this client. */
     public static HasMetadata difference(KubernetesClient client, HasMetadata seen, HasMetadata wanted) {
         return merge(client, client.resource(seen), seen, wanted);
     }
 
-    /** The same for the status. */
+    /** Like {@link #difference}, for the status. */
     public static HasMetadata differenceOfStatus(KubernetesClient client, HasMetadata seen, HasMetadata wanted) {
         return merge(client, client.resource(seen).subresource("status"), seen, wanted);
     }
@@ -72,7 +72,7 @@ public final class ExactPatch {
         return target.patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
     }
 
-    /** RFC 7386. */
+    /** Computes a JSON merge patch (RFC 7386). */
     private static ObjectNode mergePatch(ObjectNode before, ObjectNode after) {
         ObjectNode patch = before.objectNode();
         before.propertyStream()

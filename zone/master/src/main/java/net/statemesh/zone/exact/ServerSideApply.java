@@ -4,7 +4,7 @@ package net.statemesh.zone.exact;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/** Writes that say what an object is to be, and take those fields from whoever had them. */
+/** Patch options for a forced server-side apply. */
 public final class ServerSideApply {
     private ServerSideApply() {}
 

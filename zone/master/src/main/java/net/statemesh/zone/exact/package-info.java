@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Writes that hit the object that was meant, or nothing. */
+/** Writes with preconditions, which affect only the intended object. */
 @NullMarked
 package net.statemesh.zone.exact;
 

@@ -8,7 +8,7 @@ import net.statemesh.api.health.HealthDocument;
 import net.statemesh.health.master.Group;
 import net.statemesh.health.protocol.Assignment;
 
-/** Between what the protocol assigns and what nodes read. Pure. */
+/** Converts between the health protocol's assignments and the documents that nodes read. */
 final class Documents {
     private Documents() {}
 
@@ -47,7 +47,7 @@ final class Documents {
                 .toList();
     }
 
-    /** Those who watch, and those who are watched. */
+    /** Returns the node's watchers and the nodes that it watches. */
     static Set<Integer> neighbours(Assignment assignment) {
         Set<Integer> neighbours = new LinkedHashSet<>(assignment.watchers());
         assignment.watched().forEach(watched -> neighbours.add(watched.node()));

@@ -32,10 +32,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives every node its part in the health protocol, and makes known what the protocol finds. */
+/**
+ * Runs the master's side of the health protocol. It numbers the nodes, publishes their assignments and keys, and writes
+ * the verdicts.
+ */
 public final class HealthController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthController.class);
-    /** What is true of the zone as a whole is told about its settings. */
+    /** The object that zone-wide Events refer to. */
     private static final ConfigMap ZONE = new ConfigMapBuilder()
             .withNewMetadata()
             .withNamespace(SystemNames.NAMESPACE)
@@ -57,9 +60,9 @@ public final class HealthController implements AutoCloseable {
     private int lastNumber;
 
     /**
-     * Starts at once; the cache must have seen the whole zone.
+     * Starts the controller. The cache must be synced.
      *
-     * @param listen UDP address of the master, as nodes reach it
+     * @param listen the master's UDP address as nodes reach it
      */
     public HealthController(
             KubernetesClient client,
@@ -70,7 +73,11 @@ public final class HealthController implements AutoCloseable {
         this(client, cache, events, writer, listen, _ -> {});
     }
 
-    /** @param nodeFenced told the name of a node that {@link #isFenced} from now on */
+    /**
+     * Starts the controller.
+     *
+     * @param nodeFenced receives the name of each node that becomes fenced
+     */
     public HealthController(
             KubernetesClient client,
             ZoneCache cache,
@@ -90,23 +97,23 @@ public final class HealthController implements AutoCloseable {
                 new VerdictWriter(cache, writer, events, number -> names.getOrDefault(number, "node " + number));
         this.lastNumber = documents.highestNumber();
         cache.nodes().getIndexer().list().forEach(this::seen);
-        documents.nodes().stream().filter(name -> !entries.containsKey(name)).forEach(this::leftWhileNobodyLooked);
+        documents.nodes().stream().filter(name -> !entries.containsKey(name)).forEach(this::removeIfNodeIsGone);
         loop.start();
         cache.nodes().addEventHandler(ChangeHandler.of(this::seen, this::gone));
         LOG.info("health protocol at {} master={}", loop.address(), start.master());
     }
 
-    /** Whether the protocol has heard this node, so that it, and no lease, tells how the node is. */
+    /** Returns whether the protocol has a verdict on this node, which then takes precedence over its Lease. */
     public boolean covers(String node) {
         return loop.isRunning() && covered.contains(node);
     }
 
-    /** Whether the node has certainly let go of what only one node may hold, and has not been heard since. */
+    /** Returns whether the node has certainly released its exclusive resources and has not returned since. */
     public boolean isFenced(String node) {
         return fenced.contains(node);
     }
 
-    private void leftWhileNobodyLooked(String name) {
+    private void removeIfNodeIsGone(String name) {
         if (cache.nodes().getIndexer().getByKey(name) == null) {
             documents.remove(name);
         }
@@ -121,7 +128,7 @@ public final class HealthController implements AutoCloseable {
                 .ifPresent(entry -> track(entry, node, known));
     }
 
-    /** A node that is new or has moved, or all of them for a new master: those who talk to it must know its address. */
+    /** Tracks a new or readdressed node, and gives its neighbours the address. */
     private void track(NodeEntry entry, Node node, @Nullable HealthDocument known) {
         lastNumber = Math.max(lastNumber, entry.number());
         entries.put(entry.name(), entry);
@@ -153,7 +160,7 @@ public final class HealthController implements AutoCloseable {
         }
     }
 
-    /** On the thread of the loop. */
+    /** Runs on the loop's thread. */
     private void output(HealthOutput output) {
         switch (output) {
             case HealthOutput.Send ignored -> {}
@@ -196,8 +203,8 @@ public final class HealthController implements AutoCloseable {
     private void withheld(boolean withheld, int heard, int members) {
         String message = withheld
                 ? "only " + heard + " of " + members
-                        + " nodes can be heard: it may be the master's own network, so no node is called dead"
-                : "enough nodes are heard again";
+                        + " nodes are reachable: the master's own network may be at fault, so no node is declared dead"
+                : "enough nodes are reachable again";
         LOG.warn("verdicts withheld={} heard={} members={}", withheld, heard, members);
         events.record(
                 ZONE,
@@ -217,7 +224,7 @@ public final class HealthController implements AutoCloseable {
                     node,
                     EventRecorder.NORMAL,
                     Reason.NODE_FENCED,
-                    "what only this node could hold can be given to another");
+                    "the node has released its exclusive resources, and other nodes can take them over");
         }
     }
 

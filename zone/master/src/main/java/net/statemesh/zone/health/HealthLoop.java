@@ -19,12 +19,14 @@ import net.statemesh.health.protocol.Envelope;
 import net.statemesh.health.protocol.Timing;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link ZoneHealth} and its socket. Whatever is not a message goes to a consumer that must not block. */
+/**
+ * Connects a {@link ZoneHealth} to its UDP socket. All outputs except messages go to a consumer that must not block.
+ */
 final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
-    /** Datagrams taken between two looks at the clock. */
+    /** The maximum number of datagrams received between clock checks. */
     private static final int BATCH = 512;
 
-    /** Holds what 1,000 nodes send while this process does not run for a second. */
+    /** Holds what 1,000 nodes send during a one-second pause of this process. */
     private static final int SOCKET_BUFFER_BYTES = 2 << 20;
 
     private record Correspondent(InetSocketAddress address, DatagramKey key) {}
@@ -36,7 +38,6 @@ final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
     private final Map<Integer, Correspondent> nodes = new HashMap<>();
     private long nextTickMillis = nowMillis();
 
-    /** @param master number of this master */
     HealthLoop(InetSocketAddress listen, DatagramKey zoneKey, long master, Consumer<HealthOutput> outputs) {
         this.zoneKey = zoneKey;
         this.outputs = outputs;
@@ -45,7 +46,7 @@ final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
                 new DatagramLoop.Settings("health", listen, SOCKET_BUFFER_BYTES, BATCH, 2 * Datagrams.MAX_BYTES), this);
     }
 
-    /** To be called once all nodes that are known have been tracked. */
+    /** Starts the loop. Track all known nodes first. */
     void start() {
         loop.start();
     }
@@ -60,7 +61,7 @@ final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
         }
     }
 
-    /** See {@link ZoneHealth#track}. A node that is tracked already only gets another address. */
+    /** Calls {@link ZoneHealth#track}, or only updates the address of a node that is already tracked. */
     void track(NodeEntry node, Standing known, Assignment published, List<Group> groups) {
         Correspondent correspondent = new Correspondent(
                 new InetSocketAddress(node.address(), node.port()),

@@ -26,7 +26,7 @@ import net.statemesh.zone.exact.ServerSideApply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The zone's health key, the count of masters and the nodes' documents, as Secrets that only those who need them may read. */
+/** Stores the zone's health key, the master counter and the nodes' documents in Secrets with restricted access. */
 final class HealthSecrets {
     private static final Logger LOG = LoggerFactory.getLogger(HealthSecrets.class);
     private static final String COMPONENT = "statemesh-health";
@@ -43,13 +43,13 @@ final class HealthSecrets {
     }
 
     /**
-     * What a master starts with.
+     * A master's initial state.
      *
-     * @param master number of this master, above those of all before it
+     * @param master this master's number, higher than all earlier ones
      */
     record Start(DatagramKey zoneKey, long master) {}
 
-    /** Counts this master: optimistic locking gives no number twice. */
+    /** Increments the master counter. Optimistic locking makes each number unique. */
     Start start() {
         var resource = client.secrets().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.HEALTH_SECRET);
         Secret found = resource.get();
@@ -70,7 +70,7 @@ final class HealthSecrets {
                 new DatagramKey(Base64.getDecoder().decode(found.getData().get(ZONE_KEY))), master);
     }
 
-    /** By node name; one that cannot be read is left out, and made anew. */
+    /** Returns the documents by node name. An unreadable one is skipped and later regenerated. */
     Map<String, HealthDocument> documents() {
         Map<String, HealthDocument> documents = new HashMap<>();
         for (Secret secret : client.secrets()
@@ -91,7 +91,7 @@ final class HealthSecrets {
         return documents;
     }
 
-    /** Versions before this one named it in the Secret's name alone. */
+    /** Falls back to the Secret's name, because older Secrets lack the annotation. */
     private static String node(Secret secret) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(secret.getMetadata().getAnnotations(), Map.of());

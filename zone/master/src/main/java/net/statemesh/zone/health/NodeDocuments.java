@@ -9,7 +9,7 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
 
-/** Brings each node's document into the API; of several that follow each other quickly, only the latest. */
+/** Writes each node's health document in the background, and coalesces rapid updates. */
 final class NodeDocuments implements AutoCloseable {
     private static final int WORKERS = 4;
 
@@ -21,7 +21,7 @@ final class NodeDocuments implements AutoCloseable {
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Workers<String> workers;
 
-    /** Starts with the documents that are in the API. */
+    /** Loads the stored documents. */
     NodeDocuments(HealthSecrets secrets) {
         this.secrets = secrets;
         this.latest = new ConcurrentHashMap<>(secrets.documents());
@@ -29,7 +29,7 @@ final class NodeDocuments implements AutoCloseable {
         this.workers = Workers.start("health-documents", WORKERS, queue, this::write);
     }
 
-    /** The latest document of a node, whether it has been written yet or not. */
+    /** Returns the node's latest document, even if it is not written yet. */
     @Nullable
     HealthDocument of(String node) {
         return latest.get(node);
@@ -49,7 +49,6 @@ final class NodeDocuments implements AutoCloseable {
         }
     }
 
-    /** The node is no longer of the zone. */
     void remove(String node) {
         latest.remove(node);
         queue.add(node);

@@ -6,13 +6,13 @@ import java.util.Optional;
 import net.statemesh.api.NodeAgent;
 
 /**
- * A node as the health protocol needs it.
+ * A node in the health protocol.
  *
- * @param number in messages
- * @param address IP address and {@code port} (UDP, the number of its kubelet port) of its agent
+ * @param number identifies the node in messages
+ * @param port the UDP port, which has the number of the kubelet port
  */
 record NodeEntry(String name, int number, String address, int port) {
-    /** Empty until the agent has said where it is. */
+    /** Returns empty until the node has reported its address. */
     static Optional<NodeEntry> of(Node node, int number) {
         return NodeAgent.address(node)
                 .map(address -> new NodeEntry(node.getMetadata().getName(), number, address.host(), address.port()));

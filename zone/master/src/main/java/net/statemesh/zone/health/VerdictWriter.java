@@ -20,13 +20,14 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
 /**
- * Writes verdicts as the condition {@link ConditionTypes#ALIVE}, and an event for each; of a node's verdicts only the latest. Where the
- * own agent runs the node, {@code Ready} says the same, because nobody else would take back what a dead agent said. Of any other node
- * {@code Ready} is its kubelet's and Kubernetes' alone: they would write over it, and Kubernetes takes the pods of a dead node out of its
- * services only where it was itself that found the node silent.
+ * Writes each node's latest verdict as the condition {@link ConditionTypes#ALIVE} and as an Event.
+ *
+ * <p>On nodes with StateMesh's agent it also sets {@code Ready}, which nothing else would reset for a dead agent. On
+ * other nodes it leaves {@code Ready} alone: Kubernetes would overwrite it, and removes a dead node's pods from
+ * Services only if it has detected the failure itself.
  */
 final class VerdictWriter implements AutoCloseable {
-    /** Half of the zone may die at once: one write after the other would take too long. */
+    /** Half of the zone may fail at once, and sequential writes would take too long. */
     private static final int WORKERS = 8;
 
     private final ZoneCache cache;
@@ -34,13 +35,12 @@ final class VerdictWriter implements AutoCloseable {
     private final EventRecorder events;
     private final IntFunction<String> names;
     private final Map<String, Verdict> latest = new ConcurrentHashMap<>();
-    /** What the agent said last, by node for which the master speaks now. */
+    /** The agent's last Ready condition, for each node on which the master has overwritten it. */
     private final Map<String, NodeMark> said = new ConcurrentHashMap<>();
 
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Workers<String> workers;
 
-    /** @param names of nodes by number */
     VerdictWriter(ZoneCache cache, NodeStatusWriter writer, EventRecorder events, IntFunction<String> names) {
         this.cache = cache;
         this.writer = writer;
@@ -77,7 +77,7 @@ final class VerdictWriter implements AutoCloseable {
         }
     }
 
-    /** An agent that was away only for the master would not say again what it said before. */
+    /** Restores Ready, because an agent that was only cut off from the master would not write it again. */
     private void returned(Node node, String name, Standing before) {
         NodeMark back = said.get(name);
         Standing told = standing(node);
@@ -87,7 +87,7 @@ final class VerdictWriter implements AutoCloseable {
             writer.mark(node, marks(node, Verdicts.RETURNED, ready));
             said.remove(name);
         } else if (told == Standing.NEW) {
-            // people see that this node's death would be found at once
+            // This shows users that the node is covered by fast failure detection.
             writer.mark(node, List.of(Verdicts.HEARD));
         }
         if (marked || before != Standing.NEW) {
@@ -99,7 +99,7 @@ final class VerdictWriter implements AutoCloseable {
         return NodeAgent.runs(node) ? List.of(alive, ready) : List.of(alive);
     }
 
-    /** How the master called a node last; NEW where it has never heard it: there may be no member. */
+    /** Returns the last written verdict, or NEW if there is none, for example on a node without a member. */
     static Standing standing(Node node) {
         return StatusConditions.of(node, ConditionTypes.ALIVE)
                 .map(Verdicts::standing)

@@ -13,12 +13,12 @@ import net.statemesh.health.master.Standing;
 import net.statemesh.health.master.Verdict;
 import net.statemesh.zone.node.NodeMark;
 
-/** A verdict in words. Pure. */
+/** Converts between verdicts and node conditions. */
 final class Verdicts {
-    /** Of a node that is heard again and whose agent's last word is not known. */
+    /** The condition of a node whose heartbeats have resumed. */
     static final NodeMark RETURNED = alive("True", Reason.NODE_RETURNED, "the node's heartbeats arrive again");
 
-    /** Of a node that is heard for the first time. */
+    /** The condition after a node's first heartbeats. */
     static final NodeMark HEARD = alive("True", Reason.NODE_HEARD, "the node's heartbeats arrive");
 
     private static final double MAX_TOLD_PHI = 99;
@@ -29,7 +29,6 @@ final class Verdicts {
         return new NodeMark(ConditionTypes.ALIVE, status, reason, message);
     }
 
-    /** @param names of nodes by number */
     static NodeMark mark(Verdict verdict, IntFunction<String> names) {
         String silence =
                 "for %d ms (phi %.1f)".formatted(verdict.silentMillis(), Math.min(verdict.phi(), MAX_TOLD_PHI));
@@ -39,13 +38,13 @@ final class Verdicts {
                 alive(
                         "Unknown",
                         Reason.NODE_LINK_CUT,
-                        "the master has not heard the node " + silence + ", others reach it: nothing on it is touched");
+                        "the master has had no heartbeat from the node " + silence + ", but other nodes reach it: its replicas stay");
             case AGENT_AWAY ->
                 alive(
                         "Unknown",
                         Reason.NODE_AGENT_AWAY,
                         "the node's agent has been silent " + silence
-                                + ", its machine responds: nothing on it is touched");
+                                + ", but its machine responds: its replicas stay");
             case DEAD ->
                 alive(
                         "False",
@@ -61,7 +60,7 @@ final class Verdicts {
                 .collect(Collectors.joining(", "));
     }
 
-    /** What a condition says about how the master called the node; what an agent wrote says alive. */
+    /** Returns the verdict in a condition. One that an agent wrote counts as alive. */
     static Standing standing(NodeCondition condition) {
         return switch (String.valueOf(condition.getReason())) {
             case Reason.NODE_DEAD -> Standing.DEAD;
@@ -71,7 +70,7 @@ final class Verdicts {
         };
     }
 
-    /** What the agent said last. */
+    /** Copies the agent's Ready condition. */
     static NodeMark said(NodeCondition ready) {
         return new NodeMark(
                 StatusConditions.READY,

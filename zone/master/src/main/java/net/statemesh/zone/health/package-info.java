@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The master's side of the health protocol: heartbeats over UDP in, verdicts on nodes out. */
+/** The master's side of the health protocol, which receives UDP heartbeats and writes verdicts on nodes. */
 @NullMarked
 package net.statemesh.zone.health;
 

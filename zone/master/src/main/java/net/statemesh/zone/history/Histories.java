@@ -16,7 +16,7 @@ import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.history.Chronicle;
 import net.statemesh.zone.plan.history.Subject;
 
-/** Reads and writes Histories. A write over a History that somebody else changed meanwhile fails with a conflict. */
+/** Reads and writes Histories. A concurrent change causes a conflict. */
 final class Histories {
     private final KubernetesClient client;
 
@@ -57,7 +57,7 @@ final class Histories {
         client.resource(first).create();
     }
 
-    /** Without what is too old by now. */
+    /** Removes expired entries. */
     void prune(History history, Instant now) {
         write(history, Chronicle.written(history.getSpec(), List.of(), now));
     }

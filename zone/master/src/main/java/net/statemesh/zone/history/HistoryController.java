@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the Events of the whole zone, of whatever component, and writes each into the History of its subject. A leader that starts is
- * shown every Event there is, so that nothing is lost between two leaders; what is known already changes nothing.
+ * Copies all Events of the zone into the Histories of their subjects. A new leader replays every existing Event, so
+ * none is lost in a failover. Copying is idempotent.
  */
 public final class HistoryController implements AutoCloseable {
-    /** Events that come together are written together. */
-    static final Duration GATHERING = Duration.ofSeconds(1);
+    /** The delay for batching Events. */
+    static final Duration BATCH_DELAY = Duration.ofSeconds(1);
 
     private static final int WORKERS = 1;
-    /** First digit. */
+    /** The first digit of the status code. */
     private static final int CLIENT_ERROR = 4;
 
     private static final int NOT_FOUND = 404;
@@ -61,19 +61,22 @@ public final class HistoryController implements AutoCloseable {
     private final Workers<Subject> workers;
     private final Daemon pruning;
 
-    /** Starts at once; the cache must have seen the whole zone. */
     public HistoryController(KubernetesClient client, ZoneCache cache, Clock clock) {
         this(client, cache, null, clock);
     }
 
-    /** @param workloads where the master runs them; they get Histories too */
+    /**
+     * Starts the controller. The cache must be synced.
+     *
+     * @param workloads null unless the master runs workloads, which then get Histories too
+     */
     public HistoryController(KubernetesClient client, ZoneCache cache, @Nullable WorkloadCache workloads, Clock clock) {
         this.workloads = workloads;
         this.cache = cache;
         this.clock = clock;
         this.histories = new Histories(client);
         this.events = Informers.paged(Informers.listClient(client).v1().events().inAnyNamespace());
-        // an Event is told once and then only compared
+        // After an Event is handled, only its version is needed.
         events.itemStore(new ReducedStateItemStore<>(
                 ReducedStateItemStore.NAME_KEY_STATE,
                 Event.class,
@@ -109,11 +112,11 @@ public final class HistoryController implements AutoCloseable {
                                 more.put(event.getMetadata().getUid(), entry);
                                 return more;
                             });
-                            queue.addAfter(subject, GATHERING);
+                            queue.addAfter(subject, BATCH_DELAY);
                         }));
     }
 
-    /** What happens to a pod, a ReplicaSet or the Job of a CronJob belongs to what people made. */
+    /** Attributes an Event of a pod, ReplicaSet or Job to its top-level workload. */
     private Optional<Subject> workload(Event event) {
         WorkloadCache known = workloads;
         ObjectReference about = event.getInvolvedObject();
@@ -147,7 +150,7 @@ public final class HistoryController implements AutoCloseable {
         try {
             histories.add(subject, happened.values(), clock.instant());
         } catch (KubernetesClientException e) {
-            if (isForGood(subject, e.getCode())) {
+            if (isPermanent(subject, e.getCode())) {
                 LOG.debug("history of {} is not written: {}", subject, e.getMessage());
                 return;
             }
@@ -156,7 +159,6 @@ public final class HistoryController implements AutoCloseable {
         }
     }
 
-    /** What came while the others were tried is newer. */
     private static Map<String, HistoryEntry> together(
             Map<String, HistoryEntry> newer, Map<String, HistoryEntry> older) {
         Map<String, HistoryEntry> all = new HashMap<>(older);
@@ -164,8 +166,8 @@ public final class HistoryController implements AutoCloseable {
         return all;
     }
 
-    /** The namespace ends, for example: trying again does not help. */
-    private boolean isForGood(Subject subject, int code) {
+    /** Returns whether a retry is useless, for example in a terminating namespace. */
+    private boolean isPermanent(Subject subject, int code) {
         boolean onlyHistoryIsGone =
                 code == NOT_FOUND && cache.namespaces().getIndexer().getByKey(subject.namespace()) != null;
         return code / 100 == CLIENT_ERROR && code != CONFLICT && code != TOO_MANY_REQUESTS && !onlyHistoryIsGone;
@@ -183,7 +185,7 @@ public final class HistoryController implements AutoCloseable {
             default ->
                 Workload.ofKind(subject.kind())
                         .flatMap(kind -> Optional.ofNullable(workloads)
-                                // before it has seen them, any may be there
+                                // Until the cache is synced, any workload may exist.
                                 .filter(known -> !known.start().isDone()
                                         || known.find(new WorkloadKey(kind, subject.namespace(), subject.name()))
                                                 .isPresent()))

@@ -15,10 +15,10 @@ import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistorySpec;
 import net.statemesh.zone.plan.history.Subject;
 
-/** Drops what is too old, and Histories of subjects that are gone when there is nothing in them, or too many of them. */
+/** Removes expired entries, and deletes the Histories of deleted subjects once they are empty or too many. */
 final class HistoryPruning {
     static final Duration PERIOD = Duration.ofHours(1);
-    /** Histories of applications that are gone, in one project: making and deleting applications fills no store. */
+    /** The limit per project, so that creating and deleting applications cannot fill the store. */
     static final int MAX_WITHOUT_SUBJECT = 100;
 
     /** A full History is much larger than other objects. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: keeps what Events tell for longer than Events live. */
+/** Keeps Events beyond their lifetime in History objects. */
 @NullMarked
 package net.statemesh.zone.history;
 

@@ -35,10 +35,13 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps an Ingress for each route of the Gateway API that a Gateway of the zone takes, and the status of routes, Gateways and classes. */
+/**
+ * Maintains an Ingress for each Gateway API route that one of the zone's Gateways accepts, and the status of routes,
+ * Gateways and classes.
+ */
 public final class GatewayController implements AutoCloseable {
     /** How often to look for newly installed CRDs and for changed CA bundles. */
-    private static final Duration LOOKS = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -50,10 +53,10 @@ public final class GatewayController implements AutoCloseable {
     private final Workers<Key> worker;
     private final Daemon looks;
 
-    /** @param name with its namespace before it, where it has one */
+    /** A queue key, whose name is {@code namespace/name} for a namespaced kind. */
     private record Key(String kind, String name) {}
 
-    /** Starts at once; the cache must have seen the whole zone. */
+    /** Starts the controller. The cache must be synced. */
     public GatewayController(
             KubernetesClient client, ZoneCache cache, Supplier<ZoneSettings> zone, InstantSource clock) {
         this.client = client;
@@ -75,7 +78,7 @@ public final class GatewayController implements AutoCloseable {
     private Duration look() {
         objects.look(this::add, this::addDependents, this::judgeAll);
         references.refresh(this::judgeAll);
-        return LOOKS;
+        return POLL_INTERVAL;
     }
 
     private void addDependents(GenericKubernetesResource object) {
@@ -102,7 +105,7 @@ public final class GatewayController implements AutoCloseable {
         objects.policiesIn(namespace).forEach(this::add);
     }
 
-    /** Its own route may be gone; the others may have waited for its quota or for one of its paths. */
+    /** Queues the Ingress's route, which may be gone, and the routes that may have waited for its quota or paths. */
     private void addRoutesBeside(Ingress ingress) {
         addRouteOf(ingress);
         addRoutesIn(ingress.getMetadata().getNamespace());
@@ -138,7 +141,7 @@ public final class GatewayController implements AutoCloseable {
                 .forEach(paths -> queue.add(new Key(paths.kind(), Cache.namespaceKeyFunc(namespace, paths.route()))));
     }
 
-    /** For when the zone has other settings. */
+    /** Queues everything, for example after a settings change. */
     public void judgeAll() {
         queue.add(new Key(GatewayApi.CLASS, IngressClasses.NAME));
         objects.all().forEach(this::add);
@@ -209,7 +212,7 @@ public final class GatewayController implements AutoCloseable {
         return new RoutePlan(route, this::ownGateway, labels, references);
     }
 
-    /** One step at a time: what is written brings the route back here. */
+    /** Takes one step. Each write requeues the route. */
     private void reconcileRoute(Key key) {
         String namespace = key.name().substring(0, key.name().indexOf('/'));
         RouteIngresses ingresses = new RouteIngresses(
@@ -270,7 +273,7 @@ public final class GatewayController implements AutoCloseable {
 
     private void reopenPaths(Key key, RouteIngresses ingresses) {
         if (!ingresses.reopenPaths()) {
-            queue.addAfter(key, LOOKS);
+            queue.addAfter(key, POLL_INTERVAL);
         }
     }
 

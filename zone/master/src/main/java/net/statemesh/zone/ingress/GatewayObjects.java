@@ -47,11 +47,11 @@ final class GatewayObjects implements AutoCloseable {
     }
 
     /**
-     * Begins to watch the kinds that the API server has got since the last look.
+     * Starts watching the kinds whose CRDs were installed since the last call.
      *
-     * @param touched told of every change, also of a status
-     * @param changed told of an object that came or went, and of one with another spec as it was, and as it is
-     * @param listed told when all of a kind are known
+     * @param touched receives every change, including status changes
+     * @param changed receives added and deleted objects, and both versions of one whose spec changed
+     * @param listed called when a kind has synced
      */
     void look(
             Consumer<GenericKubernetesResource> touched, Consumer<GenericKubernetesResource> changed, Runnable listed) {
@@ -84,7 +84,7 @@ final class GatewayObjects implements AutoCloseable {
         }
     }
 
-    /** Whether what is not found of this kind is not there. */
+    /** Returns whether this kind has synced. */
     boolean knows(String kind) {
         Watched watched = kinds.get(kind);
         return watched != null && watched.informer().hasSynced();
@@ -107,7 +107,7 @@ final class GatewayObjects implements AutoCloseable {
         return indexed(List.of(GatewayApi.BACKEND_TLS_POLICY), Cache.NAMESPACE_INDEX, namespace);
     }
 
-    /** @param gateway {@code namespace/name} */
+    /** Returns the routes of a Gateway, given as {@code namespace/name}. */
     Stream<GenericKubernetesResource> routesOf(String gateway) {
         return indexed(GatewayApi.ROUTES, BY_GATEWAY, gateway);
     }
@@ -123,7 +123,7 @@ final class GatewayObjects implements AutoCloseable {
                 .flatMap(watched -> ConsistentIndex.read(watched.informer().getIndexer(), index, key).stream());
     }
 
-    /** Those that a route names, each as {@code namespace/name}. */
+    /** Returns the route's parent Gateways as {@code namespace/name}. */
     List<String> gatewaysOf(GenericKubernetesResource route) {
         JsonNode tree = tree(route);
         return tree.at("/spec/parentRefs")
@@ -136,7 +136,7 @@ final class GatewayObjects implements AutoCloseable {
         return object.getAdditionalProperties().get("spec");
     }
 
-    /** @param key {@code namespace/name}, or the name of a class */
+    /** Finds an object by {@code namespace/name}, or a class by name. */
     Optional<JsonNode> find(String kind, String key) {
         return Optional.ofNullable(kinds.get(kind))
                 .map(watched -> watched.informer().getStore().getByKey(key))
@@ -159,7 +159,7 @@ final class GatewayObjects implements AutoCloseable {
         resource(own).create();
     }
 
-    /** Only where it is another; fails with a conflict when somebody has changed the object meanwhile. */
+    /** Writes the status if it differs. Fails with a conflict if the object has changed. */
     void writeStatus(JsonNode object, JsonNode status) {
         if (!status.equals(object.path("status"))) {
             JsonNode changed = object.<ObjectNode>deepCopy().set("status", status);

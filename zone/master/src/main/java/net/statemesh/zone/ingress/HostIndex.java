@@ -9,15 +9,15 @@ import java.util.Objects;
 import java.util.Set;
 import net.statemesh.zone.cache.ObjectKey;
 
-/** Which objects of one kind have to do with which hosts, so that a change need not look at all of them. */
+/** Indexes the objects of one kind by host. */
 final class HostIndex {
     private final Map<ObjectKey, Set<String>> hosts = new HashMap<>();
     private final Map<String, Set<ObjectKey>> objects = new HashMap<>();
 
     /**
-     * Gives the hosts that it had before, together with those that it has now.
+     * Replaces an object's hosts, and returns the union of the old and new ones.
      *
-     * @param now none for an object that is gone
+     * @param now empty for a deleted object
      */
     synchronized Set<String> put(ObjectKey object, Set<String> now) {
         Set<String> before =

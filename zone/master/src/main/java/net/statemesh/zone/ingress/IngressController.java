@@ -34,12 +34,12 @@ import net.statemesh.zone.plan.ingress.IngressVerdict;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
-/** Keeps the status of every Ingress of the zone's class: the hosts that it holds. */
+/** Grants hosts to the Ingresses of the zone's class by writing them to the status, and reports problems as Events. */
 public final class IngressController implements AutoCloseable {
-    /** Kubernetes forgets an Event after an hour, and an Ingress has no conditions: what is still wrong is said again. */
+    /** Warnings are repeated, because Events expire after an hour and an Ingress has no conditions. */
     private static final Duration REMINDER = Duration.ofMinutes(30);
 
-    /** Events about one Ingress at a time. */
+    /** The limit per Ingress. */
     private static final int MAX_WARNINGS = 16;
 
     private final KubernetesClient client;
@@ -51,15 +51,15 @@ public final class IngressController implements AutoCloseable {
     private final HostIndex ingressHosts = new HostIndex();
     private final HostIndex applicationHosts = new HostIndex();
     private final Map<ObjectKey, List<Entrypoint>> guardedEntrypoints = new ConcurrentHashMap<>();
-    private final Map<ObjectKey, Said> said = new HashMap<>();
+    private final Map<ObjectKey, Reported> said = new HashMap<>();
     private final Workers<ObjectKey> worker;
 
-    private record Said(String uid, List<IngressVerdict.Warning> warnings, long sinceNanos) {}
+    private record Reported(String uid, List<IngressVerdict.Warning> warnings, long sinceNanos) {}
 
     /**
-     * Starts at once; the cache must have seen the whole zone.
+     * Starts the controller. The cache must be synced.
      *
-     * @param applications told of one that asks for a host which an Ingress has taken or given up
+     * @param applications requeues an application that claims a host of a changed Ingress
      */
     public IngressController(
             KubernetesClient client,
@@ -79,7 +79,7 @@ public final class IngressController implements AutoCloseable {
         cache.applications()
                 .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
         cache.domains().addEventHandler(ChangeHandler.of(this::changed, this::changed));
-        // one grant at a time
+        // A single worker serializes the grants.
         worker = Workers.start("ingress", 1, queue, this::reconcile);
     }
 
@@ -91,7 +91,7 @@ public final class IngressController implements AutoCloseable {
     }
 
     private void changed(Application application, Set<String> hosts) {
-        // Ingresses on other hosts inherit these guards, and their events say so
+        // Ingresses on other hosts inherit these guards and report that in Events.
         List<Entrypoint> guarded = hosts.isEmpty() || application.getSpec() == null
                 ? List.of()
                 : application.getSpec().entrypoints().stream()
@@ -136,7 +136,7 @@ public final class IngressController implements AutoCloseable {
         cache.ingressIndex().ofProject(namespace).forEach(ingress -> queue.add(ObjectKey.of(ingress)));
     }
 
-    /** For when the zone has other settings. */
+    /** Queues all Ingresses, for example after a settings change. */
     public void judgeAll() {
         cache.ingresses().getStore().list().forEach(ingress -> queue.add(ObjectKey.of(ingress)));
     }
@@ -178,7 +178,7 @@ public final class IngressController implements AutoCloseable {
                 .anyMatch(path -> path.refused() == null);
     }
 
-    /** Fails with a conflict when somebody has changed the Ingress meanwhile. */
+    /** Fails with a conflict if the Ingress has changed. */
     private void write(Ingress ingress, List<String> hosts, boolean ours) {
         List<IngressLoadBalancerIngress> entries = ours
                 ? hosts.stream()
@@ -202,15 +202,15 @@ public final class IngressController implements AutoCloseable {
     private void warn(ObjectKey key, Ingress ingress, List<IngressVerdict.Warning> warnings) {
         String uid = ingress.getMetadata().getUid();
         long now = System.nanoTime();
-        Said last = said.remove(key);
-        Said before = last != null && last.uid().equals(uid) && now - last.sinceNanos() < REMINDER.toNanos()
+        Reported last = said.remove(key);
+        Reported before = last != null && last.uid().equals(uid) && now - last.sinceNanos() < REMINDER.toNanos()
                 ? last
-                : new Said(uid, List.of(), now);
+                : new Reported(uid, List.of(), now);
         warnings.stream()
                 .filter(warning -> !before.warnings().contains(warning))
                 .forEach(warning -> events.record(ingress, EventRecorder.WARNING, warning.reason(), warning.message()));
         if (!warnings.isEmpty()) {
-            said.put(key, new Said(uid, warnings, before.sinceNanos()));
+            said.put(key, new Reported(uid, warnings, before.sinceNanos()));
             queue.addAfter(key, REMINDER.minusNanos(now - before.sinceNanos()));
         }
     }

@@ -23,11 +23,11 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.ingress.HostClaims;
 
-/** The hosts of Ingresses, for whoever grants hosts. */
+/** Looks up competing claims to hosts in the cache. */
 public final class IngressHosts {
     private IngressHosts() {}
 
-    /** Where an Ingress has the first claim to a host, that decides; else what is known of applications. */
+    /** Returns host owners in which an Ingress with the first claim takes precedence over {@code applications}. */
     public static HostOwners before(HostOwners applications, Application asking, ZoneCache cache, ZoneSettings zone) {
         return new HostOwners() {
             @Override

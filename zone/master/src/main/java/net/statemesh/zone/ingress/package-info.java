@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Grants Ingresses their hosts, and tells their owners what is not served. Routers do the serving. */
+/** Grants hosts to Ingresses and Gateway API routes, and reports what the routers will not serve. */
 @NullMarked
 package net.statemesh.zone.ingress;
 

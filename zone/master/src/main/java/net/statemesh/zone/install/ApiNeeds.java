@@ -16,7 +16,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 
-/** What a server must offer before a zone is installed on it: each resource that is installed, or that a role of the zone names. */
+/** Checks that an API server offers every resource that the installation creates or that its roles name. */
 public final class ApiNeeds {
     private static final String VERSION = "v1";
     /** The zone's own group, and those that it works without: pod metrics, the Gateway API, and workloads that owners only list. */
@@ -25,7 +25,7 @@ public final class ApiNeeds {
 
     private ApiNeeds() {}
 
-    /** What the server does not offer, as {@code resource (group/version)}; empty when it will do. */
+    /** Returns the missing resources as {@code resource (group/version)}. */
     public static List<String> missing(KubernetesClient client, ZoneSettings settings, List<HasMetadata> pods) {
         return byGroup(Stream.concat(ZoneManifests.all(settings).stream(), pods.stream())
                         .toList())

@@ -4,23 +4,23 @@ package net.statemesh.zone.install;
 import java.util.List;
 
 /**
- * What an installation does, or an uninstallation, with one object.
+ * What an installation or uninstallation does with one object.
  *
- * @param object for people, for example {@code clusterrole statemesh-master}
- * @param fields what differs from what is there, for example {@code rules} or {@code data.domain}; for {@link Action#CHANGE} alone
+ * @param object a display name, for example {@code clusterrole statemesh-master}
+ * @param fields the differing fields for {@link Action#CHANGE}, for example {@code data.domain}
  */
 public record Change(Action action, String object, List<String> fields) {
-    /** In words of the plan. */
+    /** The kind of change. */
     public enum Action {
-        /** It is not there yet. */
+        /** The object does not exist yet. */
         CREATE,
-        /** It is there, and differs. */
+        /** The object differs. */
         CHANGE,
-        /** It is there as it should be. */
+        /** The object is up to date. */
         KEEP,
-        /** Earlier versions made it, and this one has no use for it; or all of it goes. */
+        /** The object is obsolete, or the zone is being uninstalled. */
         REMOVE,
-        /** It is there, and no installation of a zone made it: nothing may be done. */
+        /** The object exists but was not created by an installation, and must not be touched. */
         REFUSE
     }
 

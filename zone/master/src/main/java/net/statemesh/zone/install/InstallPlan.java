@@ -15,12 +15,12 @@ import java.util.Set;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.zone.install.Change.Action;
 
-/** Compares what a zone needs with what a server has, by asking the server what each object would become; changes nothing. */
+/** Computes an installation's changes with dry-run requests. */
 final class InstallPlan {
-    /** How deep a difference is named: {@code data.domain}, {@code spec.versions}. */
+    /** The depth to which differing fields are named, as in {@code data.domain}. */
     private static final int DEPTH = 2;
 
-    private static final PatchContext REHEARSAL = new PatchContext.Builder()
+    private static final PatchContext DRY_RUN = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager(FieldManagers.INSTALL)
             .withForce(true)
@@ -37,7 +37,7 @@ final class InstallPlan {
         this.installed = installed;
     }
 
-    /** For an object that is kept as it is in {@code wanted}. */
+    /** Plans an object that the installation keeps equal to {@code wanted}. */
     Change kept(HasMetadata wanted) {
         ObjectName name = ObjectName.of(wanted);
         HasMetadata present = objects.find(name);
@@ -48,32 +48,32 @@ final class InstallPlan {
             return Change.of(Action.REFUSE, name);
         }
         JsonNode before = content(present);
-        JsonNode after = content(rehearse(name, wanted));
+        JsonNode after = content(dryRun(name, wanted));
         List<String> fields = new ArrayList<>();
         differences("", before, after, DEPTH, fields);
         return new Change(fields.isEmpty() ? Action.KEEP : Action.CHANGE, name.spoken(), fields);
     }
 
-    /** As the server answers it, field by field: a typed object would lose what its class does not know. */
-    private HasMetadata rehearse(ObjectName name, HasMetadata wanted) {
+    /** Returns an untyped result, because a typed object would lose unknown fields. */
+    private HasMetadata dryRun(ObjectName name, HasMetadata wanted) {
         String body = administrator.getKubernetesSerialization().asJson(wanted);
-        return objects.resource(name).orElseThrow().patch(REHEARSAL, body);
+        return objects.resource(name).orElseThrow().patch(DRY_RUN, body);
     }
 
-    /** For an object that is made once, and then not the installation's any more. */
+    /** Plans an object that is created once and never updated. */
     Change seeded(HasMetadata wanted) {
         ObjectName name = ObjectName.of(wanted);
         return Change.of(objects.find(name) == null ? Action.CREATE : Action.KEEP, name);
     }
 
-    /** An installation that ended before it could write its inventory has left its name on what it made. */
+    /** Recognizes by their field manager the objects of an installation that failed before writing its inventory. */
     private static boolean isManaged(HasMetadata present) {
         return present.getMetadata().getManagedFields() != null
                 && present.getMetadata().getManagedFields().stream()
                         .anyMatch(entry -> FieldManagers.INSTALL.equals(entry.getManager()));
     }
 
-    /** Without what the server alone writes. */
+    /** Omits the fields that only the server writes. */
     private JsonNode content(HasMetadata object) {
         ObjectNode tree = administrator.getKubernetesSerialization().convertValue(object, ObjectNode.class);
         tree.remove("status");

@@ -13,8 +13,8 @@ import java.util.SequencedSet;
 import net.statemesh.api.SystemNames;
 
 /**
- * What an installation made, in the order in which it was made: the ConfigMap {@code statemesh-system/installed}. It is written before
- * anything else is, so that whatever was begun can be taken away again.
+ * The installed objects in creation order, stored in the ConfigMap {@code statemesh-system/installed}. It is written
+ * before them, so that a partial installation can be removed.
  */
 final class Inventory {
     static final String NAME = "installed";
@@ -26,7 +26,6 @@ final class Inventory {
         this.administrator = administrator;
     }
 
-    /** Empty where nothing is installed. */
     SequencedSet<ObjectName> read() {
         ConfigMap found = administrator
                 .configMaps()
@@ -40,7 +39,7 @@ final class Inventory {
         return names;
     }
 
-    /** Writes nothing where that is what stands there. */
+    /** Writes the list if it has changed. */
     void write(SequencedSet<ObjectName> names, PatchContext context) {
         if (!new ArrayList<>(read()).equals(List.copyOf(names))) {
             administrator.resource(configMap(names)).patch(context, configMap(names));

@@ -11,17 +11,16 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import net.statemesh.api.Labels;
 
-/** Two masters: one leads, the other takes over. */
+/** Builds the Deployment of two masters, a leader and a standby. */
 public final class MasterPods {
     private static final int REPLICAS = 2;
-    /** UDP, at the pod's own address. */
+    /** A UDP port on the pod's address. */
     private static final int HEARTBEAT_PORT = 6441;
-    /** A node that is away for so long is not waited for: there may be no second master until it is replaced. */
-    private static final long AWAY_SECONDS = 30;
+    /** A master leaves an unavailable node after this time, because there is no standby meanwhile. */
+    private static final long TOLERATION_SECONDS = 30;
 
     private MasterPods() {}
 
-    /** Both of them; {@code image} as nodes pull it. */
     public static Deployment deployment(String image) {
         return deployment(
                 Roles.MASTER,
@@ -29,7 +28,7 @@ public final class MasterPods {
                 ZonePods.pod(Roles.MASTER, container(image)).withAffinity(apart()));
     }
 
-    /** Of pods that run wherever masters may, and leave a dead node as soon. */
+    /** Builds a Deployment with the masters' tolerations and update strategy. */
     static Deployment deployment(String part, int replicas, PodSpecBuilder pod) {
         return new DeploymentBuilder()
                 .withMetadata(ZonePods.metadata(part))
@@ -38,7 +37,7 @@ public final class MasterPods {
                 .withNewSelector()
                 .withMatchLabels(ZonePods.labels(part))
                 .endSelector()
-                // one after the other, and in the place of the old one: a third master would end up beside the second
+                // There is no surge, because a third master would share a node with the second.
                 .withNewStrategy()
                 .withType("RollingUpdate")
                 .withNewRollingUpdate()
@@ -80,7 +79,7 @@ public final class MasterPods {
                 .build();
     }
 
-    /** Wished, not required: a cluster of one node has two masters as well. */
+    /** Anti-affinity is only preferred, so that a one-node cluster also runs two masters. */
     private static Affinity apart() {
         return new AffinityBuilder(ControlNodes.notInvited())
                 .withNewPodAntiAffinity()
@@ -102,11 +101,10 @@ public final class MasterPods {
                 .withKey("node.kubernetes.io/" + state)
                 .withOperator("Exists")
                 .withEffect("NoExecute")
-                .withTolerationSeconds(AWAY_SECONDS)
+                .withTolerationSeconds(TOLERATION_SECONDS)
                 .build();
     }
 
-    /** Where a cluster keeps what runs it. */
     private static Toleration controlPlane(String role) {
         return new TolerationBuilder()
                 .withKey("node-role.kubernetes.io/" + role)

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds objects of every kind that the server offers, also of kinds that this version of StateMesh has never heard of. */
+/** Finds objects of any kind that the server offers, including kinds unknown to this version. */
 final class NamedObjects {
     private record Kind(String apiVersion, String name) {}
 
@@ -23,13 +23,13 @@ final class NamedObjects {
         this.client = client;
     }
 
-    /** Null when there is none, or no such kind. */
+    /** Returns null if the object or its kind does not exist. */
     @Nullable
     GenericKubernetesResource find(ObjectName name) {
         return resource(name).map(Resource::get).orElse(null);
     }
 
-    /** Empty when the server offers no such kind. */
+    /** Returns empty if the kind does not exist. */
     Optional<Resource<GenericKubernetesResource>> resource(ObjectName name) {
         return definition(new Kind(name.apiVersion(), name.kind()))
                 .map(client::genericKubernetesResources)
@@ -38,7 +38,7 @@ final class NamedObjects {
                         : all.inNamespace(name.namespace()).withName(name.name()));
     }
 
-    /** Only what is offered is remembered: what is not may be by the next time. */
+    /** Caches only the kinds that exist, since others may be installed later. */
     private Optional<ResourceDefinitionContext> definition(Kind kind) {
         ResourceDefinitionContext known = offered.get(kind);
         if (known == null) {

@@ -6,10 +6,9 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Which object.
+ * Identifies an object of any kind.
  *
- * @param apiVersion for example {@code rbac.authorization.k8s.io/v1}
- * @param namespace empty for what belongs to the whole cluster
+ * @param namespace empty for a cluster-scoped object
  */
 record ObjectName(String apiVersion, String kind, String namespace, String name) {
     static ObjectName of(HasMetadata object) {
@@ -20,7 +19,7 @@ record ObjectName(String apiVersion, String kind, String namespace, String name)
                 object.getMetadata().getName());
     }
 
-    /** As {@link #toString} writes it. */
+    /** Parses the output of {@link #toString}. */
     static ObjectName parse(String line) {
         String[] parts = line.split(" ", -1);
         if (parts.length != 3 || !parts[2].contains("/")) {
@@ -30,7 +29,7 @@ record ObjectName(String apiVersion, String kind, String namespace, String name)
         return new ObjectName(parts[0], parts[1], parts[2].substring(0, slash), parts[2].substring(slash + 1));
     }
 
-    /** For people, for example {@code clusterrole statemesh-master}. */
+    /** Returns a display name, for example {@code clusterrole statemesh-master}. */
     String spoken() {
         return kind.toLowerCase(Locale.ROOT) + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.volume.VolumeNames;
 
-/** The volumes that StateMesh's own storage keeps on a cluster, deleted ones too, for an administrator who is about to take that storage away. */
+/** Lists and purges the volumes of StateMesh's storage, including deleted ones, before that storage is uninstalled. */
 public record OwnVolumes(KubernetesClient administrator) {
-    /** As {@code volume project/name}. */
+    /** Returns display names of the form {@code volume project/name}. */
     public List<String> spoken() {
         return all().stream().map(OwnVolumes::spoken).toList();
     }
@@ -33,11 +33,11 @@ public record OwnVolumes(KubernetesClient administrator) {
     }
 
     /**
-     * Lets the controller destroy them once they are unmounted, which cannot be done when the storage services are gone.
+     * Has the controller destroy all volumes once they are unmounted. The storage services must still run.
      *
-     * @return what is not gone in time
+     * @return the volumes that remain after the timeout
      */
-    List<String> purge(Duration patience) {
+    List<String> purge(Duration timeout) {
         var volumes =
                 administrator.resources(net.statemesh.api.volume.Volume.class).inAnyNamespace();
         volumes.resources()
@@ -50,7 +50,7 @@ public record OwnVolumes(KubernetesClient administrator) {
                         || claim.getMetadata().getAnnotations().containsKey(VolumeNames.WAITS_FOR))
                 .forEach(this::delete);
         boolean areGone = volumes.informOnCondition(List::isEmpty)
-                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((_, failure) -> failure == null)
                 .join();
         if (!areGone) {
@@ -61,7 +61,7 @@ public record OwnVolumes(KubernetesClient administrator) {
         return List.of();
     }
 
-    /** Kubernetes keeps it for as long as a pod names it, and the pods of finished Jobs stay for good. */
+    /** Also deletes the finished pods that name the claim, which would block its deletion forever. */
     private void delete(PersistentVolumeClaim claim) {
         administrator.resource(claim).delete();
         administrator.pods().inNamespace(claim.getMetadata().getNamespace()).list().getItems().stream()

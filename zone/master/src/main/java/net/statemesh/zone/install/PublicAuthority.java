@@ -24,9 +24,9 @@ import net.statemesh.identity.PemFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The zone's public CA, whom customers trust for generated names: a Secret in {@code statemesh-system}, the same for every router. The
- * master makes it where there is none, however the zone was installed. It can vouch for the names of one domain, which its own name says:
- * a zone that gets another domain gets another authority, and the first one again when it goes back.
+ * The public CA, which customers trust for generated names. All routers share its Secret in {@code statemesh-system},
+ * which the master creates if it is missing. The CA is constrained to one domain, and its Secret is named after it, so
+ * a zone keeps one CA for each domain that it has had.
  */
 public final class PublicAuthority {
     private static final String CERTIFICATE = "tls.crt";
@@ -40,9 +40,9 @@ public final class PublicAuthority {
     }
 
     /**
-     * Certificate and key, PEM.
+     * A certificate and its key in PEM.
      *
-     * @param key a secret: whoever has it can vouch for the zone's names
+     * @param key must stay secret, because it can sign for the zone's names
      */
     public record Pair(String certificate, String key) {
         @Override
@@ -51,12 +51,11 @@ public final class PublicAuthority {
         }
     }
 
-    /** Name of the Secret. */
     public static String secretName(ZoneSettings zone) {
         return "public-ca." + Hostnames.suffix(zone);
     }
 
-    /** Gives it; makes it where there is none. */
+    /** Returns the CA, and creates it if necessary. */
     public Pair ensure(ZoneSettings zone) {
         return ensure(
                 zone,
@@ -69,7 +68,7 @@ public final class PublicAuthority {
                         .identity());
     }
 
-    /** The same for a zone that has one already, outside its API. */
+    /** Returns the stored CA, or stores the supplied one if there is none. */
     public Pair ensure(ZoneSettings zone, Supplier<Identity> authority) {
         String name = secretName(zone);
         Secret secret = find(name);
@@ -86,7 +85,7 @@ public final class PublicAuthority {
                 .get();
     }
 
-    /** Whoever made it at the same time was first. */
+    /** Returns the existing Secret if a concurrent creation won. */
     private Secret create(Secret made) {
         try {
             return client.resource(made).create();

@@ -23,19 +23,19 @@ import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
-/** Who may do what in a zone: each role lists what its holder really calls, and nothing else; {@code contract} records the calls. */
+/** The zone's RBAC roles. Each grants only the calls that its holder makes, which the {@code contract} tests record. */
 public final class Roles {
     public static final String MASTER = "statemesh-master";
     public static final String INGRESS = SystemNames.ROUTER;
-    /** Bound inside a project's namespace to its owner. */
+    /** Bound to a project's owner in its namespace. */
     public static final String PROJECT_OWNER = "statemesh-project-owner";
-    /** Lets everyone who is authenticated read the zone's settings. */
+    /** Lets every authenticated user read the zone settings. */
     static final String ZONE_READER = "statemesh-zone-reader";
 
-    /** In the zone's own namespace. */
+    /** The Role for the leader's Lease. */
     static final String LEADER = "statemesh-leader";
 
-    /** Usage of pods; a cluster need not have it. */
+    /** The optional API group of pod metrics. */
     static final String METRICS = "metrics.k8s.io";
 
     static final String COORDINATION = "coordination.k8s.io";
@@ -69,7 +69,7 @@ public final class Roles {
                         ApiGroup.GROUP,
                         List.of("applications/status", "projects/status", "releases/status"),
                         List.of("update")),
-                // replicas hold up the deletion of their application, which some clusters allow to nobody else
+                // Some clusters require this for pods that block their application's deletion.
                 rule(ApiGroup.GROUP, "applications/finalizers", "update"),
                 rule(ApiGroup.GROUP, "histories", "get", "list", "create", "update", "delete"),
                 rule("", "pods", "get", "list", "watch", "create", "patch", "delete"),
@@ -80,15 +80,15 @@ public final class Roles {
                 rule("", "namespaces", "list", "watch", "create", "patch", "delete"),
                 rule("", "events", "list", "watch", "create", "patch"),
                 rule("", "services", "list", "watch", "create", "update", "delete"),
-                // the files and the volumes of applications
+                // The files and volumes of applications.
                 rule("", List.of("configmaps", "persistentvolumeclaims"), List.of("get", "create", "update")),
                 rule("", "persistentvolumes", "get"),
-                wall("", "resourcequotas"),
-                // the project's, and one for each application that says who may connect
+                projectObjectRule("", "resourcequotas"),
+                // One for the project, and one for each application with access rules.
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
                 rule("networking.k8s.io", List.of("ingresses", "ingressclasses"), FOLLOW),
                 rule("networking.k8s.io", "ingresses/status", "update"),
-                // one for each route of the Gateway API
+                // One for each Gateway API route.
                 rule("networking.k8s.io", "ingresses", "create", "update", "delete"),
                 rule(GatewayApi.GROUP, "gatewayclasses", "list", "watch", "create"),
                 rule(GatewayApi.GROUP, List.of("backendtlspolicies"), FOLLOW),
@@ -100,7 +100,7 @@ public final class Roles {
                         List.of("update")),
                 rule(METRICS, "pods", "list"),
                 named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ProjectObjects.NAME),
-                // the members of projects
+                // The members of projects.
                 rule(RBAC, List.of("rolebindings"), FOLLOW),
                 named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ConsoleNames.MEMBERS_ROLE),
                 named(rule(RBAC, "clusterroles", "bind"), ConsoleNames.MEMBERS_ROLE),
@@ -115,12 +115,12 @@ public final class Roles {
                 named(rule(RBAC, "clusterroles", "bind"), PROJECT_OWNER));
     }
 
-    /** What the master keeps in each project's namespace, under the one name that it has there. */
-    private static PolicyRule wall(String group, String resource) {
+    /** Grants access to the one object of a resource that the master keeps in each project. */
+    private static PolicyRule projectObjectRule(String group, String resource) {
         return named(rule(group, resource, "list", "watch", "create", "patch", "delete"), ProjectObjects.NAME);
     }
 
-    /** Masters hold the zone's Lease, and make it anew when somebody has deleted it. */
+    /** Lets masters hold the Lease and recreate it if it is deleted. */
     static Role leader() {
         return role(
                 SystemNames.NAMESPACE,
@@ -133,7 +133,7 @@ public final class Roles {
         return mastersBinding(SystemNames.NAMESPACE, LEADER);
     }
 
-    /** Where nodes renew their leases. */
+    /** Lets masters read the nodes' Leases. */
     static Role leaseReader() {
         return role(ZoneManifests.NODE_LEASE_NAMESPACE, MASTER, rule(COORDINATION, "leases", "get", "list", "watch"));
     }
@@ -151,7 +151,7 @@ public final class Roles {
                 rule("", List.of("pods", "nodes", "services"), FOLLOW));
     }
 
-    /** The master keeps what authorities issue, and routers read it. */
+    /** Lets the master store issued certificates and routers read them. */
     static List<HasMetadata> ofCertificates() {
         String namespace = CertificateSecrets.NAMESPACE;
         return List.of(
@@ -161,7 +161,7 @@ public final class Roles {
                 routersBinding(namespace));
     }
 
-    /** For the requests that routers have counted. */
+    /** Lets routers report request counts. */
     static Role trafficReporter() {
         return role(
                 SystemNames.NAMESPACE, INGRESS, named(rule("", "configmaps", "patch"), SystemNames.TRAFFIC_CONFIG_MAP));
@@ -179,14 +179,14 @@ public final class Roles {
     }
 
     /**
-     * In the zone's own namespace: the master hands each node its key, and lets nobody else read it; members beside kubelets get it
-     * through accounts of their own. It keeps the node set there, too.
+     * Lets the master store the node set, and give each node or member service account a health key that only it can
+     * read.
      */
     static Role masterSecrets() {
         return role(
                 SystemNames.NAMESPACE,
                 MASTER,
-                // get and watch are for the nodes: nobody lets others do what he may not do himself
+                // The master needs get and watch in order to grant them to nodes.
                 rule("", "secrets", "get", "list", "watch", "create", "patch", "delete"),
                 named(rule("", "secrets", "update"), SystemNames.HEALTH_SECRET),
                 named(rule("", "configmaps", "patch"), SystemNames.NODE_SET_CONFIG_MAP),
@@ -218,11 +218,11 @@ public final class Roles {
                 rule("", "pods/log", "get"),
                 rule("", List.of("pods/exec", "pods/portforward"), List.of("get", "create")),
                 rule("", "events", "list"),
-                // deploy tokens
+                // Deploy tokens.
                 rule("", "serviceaccounts", "list", "create", "patch", "delete"),
                 rule("", "serviceaccounts/token", "create"),
                 rule(RBAC, List.of("roles", "rolebindings"), List.of("create")),
-                // members
+                // Members.
                 rule(RBAC, "rolebindings", "list", "delete"),
                 // kubectl get all, and kubectl get endpoints
                 rule("", List.of("services", "endpoints", "replicationcontrollers"), LIST),
@@ -265,7 +265,7 @@ public final class Roles {
                 .withNewRoleRef(RBAC, "Role", role);
     }
 
-    /** For those who show a certificate of this organisation, and for those who show a token of the account of the role's name. */
+    /** Binds the role to a certificate group and to the service account with the role's name. */
     static ClusterRoleBinding binding(String role, String group) {
         return clusterBinding(role)
                 .addNewSubject(RBAC, GROUP, group, null)
@@ -281,7 +281,7 @@ public final class Roles {
                 .withNewRoleRef(RBAC, "ClusterRole", role);
     }
 
-    /** Of pods, and of who runs outside the cluster where it does not sign certificates. */
+    /** Builds a service account for pods, or for external components if the cluster signs no certificates. */
     static ServiceAccount account(String name) {
         return new ServiceAccountBuilder()
                 .withNewMetadata()
@@ -323,7 +323,7 @@ public final class Roles {
                 .build();
     }
 
-    /** The same for the object of this name alone. */
+    /** Restricts a rule to one resource name. */
     static PolicyRule named(PolicyRule rule, String name) {
         return new PolicyRuleBuilder(rule).withResourceNames(name).build();
     }

@@ -10,32 +10,31 @@ import java.util.List;
 import net.statemesh.api.ZoneSettings;
 
 /**
- * A router on every node, at the node's own ports. Not on the network of the nodes: project walls let in what comes from pods of the zone's
- * namespace, and a router that is a pod needs no rights to take a port below 1024.
+ * Builds the DaemonSet of routers, which use host ports instead of the host network. Project network policies admit
+ * pods of the zone's namespace, and host ports below 1024 need no privileges.
  */
 public final class RouterPods {
-    /** In the pod; nodes have it as the zone's HTTPS port. */
+    /** The container port behind the zone's HTTPS port. */
     public static final int HTTPS_PORT = 8443;
-    /** In the pod; nodes have it as the zone's HTTP port. */
+    /** The container port behind the zone's HTTP port. */
     public static final int HTTP_PORT = 8080;
-    /** In the pod. No two have one number: the patches of Helm and kubectl would take them for one port (kubernetes#39188). */
+    /** Container ports must differ even across protocols, or Helm and kubectl patches merge them (kubernetes#39188). */
     public static final int HTTP3_PORT = 8444;
 
     public static final int DNS_TCP_PORT = 8053;
     public static final int DNS_UDP_PORT = 8054;
-    /** Where certificate and key of the public CA are. */
+    /** The mount path of the public CA's certificate and key. */
     public static final String AUTHORITY_FOLDER = "/etc/statemesh/public-ca";
     /** Routes and certificates that survive a restart of the process. */
     public static final String STATE_FOLDER = "/var/lib/statemesh";
-    /** Configuration that the image brings. */
+    /** The configuration file in the image. */
     public static final String CONFIG_FILE = "/etc/statemesh/ingress.json";
 
-    /** The owner's group may read: the process is not root. */
+    /** Group-readable, because the process is not root. */
     private static final int READABLE = 0440;
 
     private RouterPods() {}
 
-    /** All of them; {@code image} as nodes pull it. */
     public static DaemonSet daemonSet(ZoneSettings settings, String image) {
         return ZonePods.onEachNode(
                 Roles.INGRESS,
@@ -56,7 +55,7 @@ public final class RouterPods {
                         .build());
     }
 
-    /** HTTP/3, DNS, and those of UDP entrypoints. */
+    /** Returns the ports for HTTP/3, DNS and UDP entrypoints. */
     private static List<ContainerPort> morePorts(ZoneSettings settings) {
         List<ContainerPort> ports = new ArrayList<>(List.of(port(HTTP3_PORT, settings.httpsPort(), "UDP")));
         int dnsPort = settings.edge().dnsPort();

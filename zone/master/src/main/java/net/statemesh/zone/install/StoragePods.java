@@ -14,18 +14,18 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.api.volume.VolumeNames;
 
-/** A storage service on each node, and their controller. */
+/** Builds the DaemonSet of storage services and the volume controller's Deployment. */
 final class StoragePods {
     private static final String KEYS_FOLDER = "/run/keys";
 
-    /** Heads need a moment to notice that a copy has missed writes. */
+    /** Primaries need a moment to notice that a volume replica has missed writes. */
     private static final int READY_SECONDS = 5;
 
     private StoragePods() {}
 
-    /** An upgrade takes the next node when the copies of the one before are in step again. */
+    /** An upgrade moves to the next node once the previous node's volume replicas are in sync. */
     static DaemonSet services(ZoneSettings zone, String image, StorageSettings storage) {
-        // no limit: mounted volumes wait whenever it is killed, and its heap has one
+        // There is no memory limit, because a kill stalls mounted volumes. The heap is bounded.
         ContainerBuilder container = ZonePods.process(image, "storage-pod", "storage", StoragePlaces.STATUS_PORT)
                 .withArgs("--node", "$(NODE)", "--address", "$(ADDRESS)", "--kubelet-folder", storage.kubeletFolder())
                 .withEnv(ZonePods.variable("NODE", "spec.nodeName"), ZonePods.variable("ADDRESS", "status.hostIP"))

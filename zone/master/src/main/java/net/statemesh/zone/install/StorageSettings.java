@@ -2,10 +2,10 @@
 package net.statemesh.zone.install;
 
 /**
- * How StateMesh's own storage is brought to a cluster.
+ * The settings for installing StateMesh's storage on a cluster.
  *
- * @param kubeletFolder the same on all nodes
- * @param nearBuckets whether backups may go to private addresses, and without TLS
+ * @param kubeletFolder must be the same on all nodes
+ * @param nearBuckets whether backups may use private addresses and plain HTTP
  */
 public record StorageSettings(String kubeletFolder, boolean nearBuckets) {
     public static final String USUAL_KUBELET_FOLDER = "/var/lib/kubelet";

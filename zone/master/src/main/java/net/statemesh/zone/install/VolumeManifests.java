@@ -15,18 +15,18 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.volume.VolumeNames;
 
-/** What a zone needs whose nodes run StateMesh's own storage service. */
+/** The objects that a zone needs for StateMesh's storage service. */
 public final class VolumeManifests {
     private static final String PREFIX = "statemesh-";
 
     private VolumeManifests() {}
 
-    /** For a zone on one machine. */
+    /** Returns the objects for a local zone. */
     public static List<HasMetadata> all() {
         return besides(List.of());
     }
 
-    /** With the pods, for a cluster that has these classes. */
+    /** Returns the objects, including pods, for a cluster that already has the given storage classes. */
     public static List<HasMetadata> onCluster(
             ZoneSettings zone, String image, StorageSettings storage, List<StorageClass> present) {
         List<HasMetadata> all = new ArrayList<>(besides(present));
@@ -54,7 +54,9 @@ public final class VolumeManifests {
                 : object;
     }
 
-    /** With attachments, Kubernetes would wait six minutes for a dead node. The driver itself keeps a second node out. */
+    /**
+     * With attachments, Kubernetes would wait six minutes for a dead node. The driver itself excludes a second node.
+     */
     private static HasMetadata driver() {
         return new CSIDriverBuilder()
                 .withNewMetadata()
@@ -80,7 +82,10 @@ public final class VolumeManifests {
                 .build();
     }
 
-    /** Others' classes keep their names, and their default stays the default. One of ours that gave way once keeps its name, too. */
+    /**
+     * Leaves other provisioners' classes and default alone. A class whose name is taken gets a prefix, and keeps it
+     * afterwards.
+     */
     private static List<HasMetadata> besides(List<StorageClass> present) {
         List<ObjectMeta> others = present.stream()
                 .filter(each -> !each.getProvisioner().equals(VolumeNames.DRIVER))

@@ -20,7 +20,7 @@ import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
 
-/** Brings an API server to what a zone needs; a second time it changes nothing. Its client is an administrator. */
+/** Installs or upgrades a zone on an API server. It is idempotent and needs an administrator's client. */
 public final class ZoneInstaller {
     private static final long ESTABLISHED_SECONDS = 30;
     private static final PatchContext OWN = ServerSideApply.as(FieldManagers.INSTALL);
@@ -31,12 +31,16 @@ public final class ZoneInstaller {
     private final Inventory inventory;
     private final InstallTarget target;
 
-    /** For a zone whose masters and routers run elsewhere. */
+    /** Creates an installer for a zone whose masters and routers run outside the cluster. */
     public ZoneInstaller(KubernetesClient administrator) {
         this(administrator, List.of());
     }
 
-    /** @param pods what runs inside the cluster, made with {@link ZonePods} */
+    /**
+     * Creates an installer.
+     *
+     * @param pods the in-cluster workloads from {@link ZonePods}
+     */
     public ZoneInstaller(KubernetesClient administrator, List<HasMetadata> pods) {
         this(administrator, pods, InstallTarget.EXISTING_CLUSTER);
     }
@@ -49,12 +53,12 @@ public final class ZoneInstaller {
         this.inventory = new Inventory(administrator);
     }
 
-    /** The same for StateMesh's own engine, where masters also run Kubernetes' workloads and place all pods. */
+    /** Returns the installer for the embedded API server, where masters also run workloads and schedule all pods. */
     public ZoneInstaller onOwnEngine() {
         return new ZoneInstaller(administrator, pods, InstallTarget.EMBEDDED);
     }
 
-    /** Returns the installer for an existing cluster that {@linkplain AdmissionPolicies#areSupported has admission policies}. */
+    /** Returns the installer for an existing cluster that supports admission policies. */
     public ZoneInstaller withAdmissionPolicies() {
         return new ZoneInstaller(administrator, pods, InstallTarget.EXISTING_CLUSTER_WITH_POLICIES);
     }
@@ -67,7 +71,7 @@ public final class ZoneInstaller {
         return new ZoneInstaller(administrator, pods, InstallTarget.DEDICATED_CLUSTER);
     }
 
-    /** What {@link #install} would do, object by object; changes nothing. */
+    /** Returns what {@link #install} would do, without changing anything. */
     public List<Change> plan(ZoneSettings settings) {
         SequencedSet<ObjectName> installed = inventory.read();
         InstallPlan plan = new InstallPlan(administrator, installed);
@@ -82,9 +86,9 @@ public final class ZoneInstaller {
     }
 
     /**
-     * Applies definitions, rights and settings, and makes the seeds where there are none: these are their owners' to change from then on.
-     * Removes what only an earlier version needed. Fabric8's KubernetesClientException when the server refuses or a definition is not
-     * served within {@value #ESTABLISHED_SECONDS} s; the same call goes on from there.
+     * Applies CRDs, roles and settings, creates missing seeds, and removes obsolete objects. Throws
+     * KubernetesClientException if the server rejects an object or a CRD is not established within
+     * {@value #ESTABLISHED_SECONDS} s. Calling it again resumes.
      */
     public void install(ZoneSettings settings) {
         apply(ZoneManifests.namespace());
@@ -155,7 +159,7 @@ public final class ZoneInstaller {
     private static boolean isEstablished(@Nullable CustomResourceDefinition found) {
         return found != null
                 && found.getStatus() != null
-                && found.getStatus().getConditions() != null // a new one has null for a moment
+                && found.getStatus().getConditions() != null // It is briefly null for a new CRD.
                 && found.getStatus().getConditions().stream()
                         .anyMatch(condition -> condition.getType().equals("Established")
                                 && condition.getStatus().equals("True"));

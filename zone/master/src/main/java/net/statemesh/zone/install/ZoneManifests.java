@@ -25,35 +25,34 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.leader.ZoneLease;
 
 /**
- * Everything that a zone's API server must hold before the first application.
+ * The objects that a zone's API server needs before the first application.
  *
- * <p>Apply {@link #kept} with server-side apply, field manager {@link net.statemesh.api.FieldManagers#INSTALL}, then create those of the
- * {@link #seeds} that are not there. Doing it again changes nothing.
+ * <p>Apply {@link #kept} server-side with the field manager {@link net.statemesh.api.FieldManagers#INSTALL}, then
+ * create the missing {@link #seeds}. Both steps are idempotent.
  */
 public final class ZoneManifests {
-    /** Where node agents renew their leases: one of Kubernetes' own namespaces. */
+    /** Kubernetes' namespace for node Leases. */
     public static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
 
-    /** Value of {@link Annotations#ENGINE}. */
+    /** Value of {@link Annotations#ENGINE} on the embedded API server. */
     public static final String OWN_ENGINE = "own";
 
     /** Value of {@link Annotations#ENGINE} on the upstream Kubernetes of {@code zone create}. */
     public static final String DEDICATED_ENGINE = "dedicated";
 
-    /** Network policies find namespaces by it; API servers before 1.21 do not set it themselves. */
+    /** Network policies select namespaces by this label, which API servers before 1.21 do not set. */
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
 
     private ZoneManifests() {}
 
-    /** All of it. */
     public static List<HasMetadata> all(ZoneSettings settings) {
         return Stream.concat(kept(settings).stream(), seeds().stream()).toList();
     }
 
     /**
-     * For other tools to apply.
+     * Returns the objects for other tools to apply.
      *
-     * @param pods what runs inside the cluster, made with {@link ZonePods}, or nothing
+     * @param pods the in-cluster workloads from {@link ZonePods}, if any
      */
     public static List<HasMetadata> portable(ZoneSettings settings, List<HasMetadata> pods) {
         return Stream.of(kept(settings), pods, seeds()).flatMap(List::stream).toList();
@@ -68,7 +67,7 @@ public final class ZoneManifests {
                 .toList();
     }
 
-    /** What the zone keeps as it is here, in an order in which each object finds what it refers to. */
+    /** Returns the objects that every installation reapplies, in dependency order. */
     static List<HasMetadata> kept(ZoneSettings settings) {
         return kept(settings, List.of());
     }
@@ -82,13 +81,16 @@ public final class ZoneManifests {
         return List.copyOf(kept);
     }
 
-    /** One of {@link #kept} as the own engine has it: there the master runs workloads, and the owners of projects may have some. */
+    /**
+     * Adapts one of {@link #kept} to the embedded API server, where the master runs workloads and project owners may
+     * create them.
+     */
     static HasMetadata onOwnEngine(HasMetadata kept) {
-        return withWorkloads(kept, OWN_ENGINE, WorkloadRights::of);
+        return withWorkloads(kept, OWN_ENGINE, WorkloadPermissions::of);
     }
 
     static HasMetadata onDedicatedCluster(HasMetadata kept) {
-        return withWorkloads(kept, DEDICATED_ENGINE, WorkloadRights::onDedicatedCluster);
+        return withWorkloads(kept, DEDICATED_ENGINE, WorkloadPermissions::onDedicatedCluster);
     }
 
     private static HasMetadata withWorkloads(
@@ -108,7 +110,7 @@ public final class ZoneManifests {
                 : kept;
     }
 
-    /** Made where there is none, and from then on their owners': the Lease that masters renew, and where applications go that name no project. */
+    /** Returns the objects that are created once and never reapplied: the masters' Lease and the default project. */
     static List<HasMetadata> seeds() {
         Project project = new Project();
         project.setMetadata(
@@ -117,7 +119,6 @@ public final class ZoneManifests {
         return List.of(ZoneLease.free(), project);
     }
 
-    /** The namespace of the zone itself. */
     static Namespace namespace() {
         return new NamespaceBuilder()
                 .withNewMetadata()
@@ -129,12 +130,11 @@ public final class ZoneManifests {
                 .build();
     }
 
-    /** The CustomResourceDefinitions. */
     static List<HasMetadata> definitions() {
         return List.copyOf(Definitions.all());
     }
 
-    /** Rights and settings. */
+    /** Returns the namespaces, RBAC objects and settings. */
     static List<HasMetadata> objects(ZoneSettings settings) {
         Namespace ofCertificates = new NamespaceBuilder()
                 .withNewMetadata()

@@ -22,32 +22,28 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.zone.plan.AccountVolume;
 import net.statemesh.zone.plan.Confinement;
 
-/** The zone's own processes as pods. What they have in common is here. */
+/** The shared parts of the pod specs of the zone's components. */
 public final class ZonePods {
-    /** Label by which the pods of a part are found: its value is the name of the part. */
+    /** The label whose value is the component's name. */
     public static final String PART = "app.kubernetes.io/name";
-    /** Where a process answers {@code /livez} and {@code /readyz}. */
+    /** The port that serves {@code /livez} and {@code /readyz}. */
     public static final int STATUS_PORT = 8081;
 
     static final String PRIORITY = "statemesh-system";
 
-    /** As high as a cluster lets its own users go: without masters and routers no application is reached or replaced. */
+    /** The highest user-defined priority, because all applications depend on masters and routers. */
     private static final int PRIORITY_VALUE = 1_000_000_000;
 
     private static final int CLOSING_SECONDS = 20;
 
     private ZonePods() {}
 
-    /**
-     * In the order in which they are applied.
-     *
-     * @param image as nodes pull it
-     */
+    /** Returns the objects in the order in which they are applied. */
     public static List<HasMetadata> all(ZoneSettings settings, String image) {
         return List.of(priority(), MasterPods.deployment(image), RouterPods.daemonSet(settings, image));
     }
 
-    /** Which each of them needs. */
+    /** Returns the PriorityClass that all these pods need. */
     public static PriorityClass priority() {
         return new PriorityClassBuilder()
                 .withNewMetadata()
@@ -59,12 +55,12 @@ public final class ZonePods {
                 .build();
     }
 
-    /** By which a Prometheus that looks for pods itself finds their {@code /metrics}. */
+    /** Returns the annotations for Prometheus' pod discovery. */
     static Map<String, String> scraped(int statusPort) {
         return Map.of("prometheus.io/scrape", "true", "prometheus.io/port", Integer.toString(statusPort));
     }
 
-    /** Replaced on one node after the other. */
+    /** Builds a DaemonSet that updates one node at a time. */
     static DaemonSet onEachNode(String part, int statusPort, PodSpec pod) {
         return new DaemonSetBuilder()
                 .withMetadata(metadata(part))
@@ -89,7 +85,7 @@ public final class ZonePods {
                 .build();
     }
 
-    /** With the value of a field of its own pod. */
+    /** Builds a downward API variable. */
     static EnvVar variable(String name, String field) {
         return new EnvVarBuilder()
                 .withName(name)
@@ -104,9 +100,9 @@ public final class ZonePods {
     }
 
     /**
-     * One container that may do nothing but its work.
+     * Builds an unprivileged pod with one container.
      *
-     * @param account service account, whose name the part has too
+     * @param account the service account, named after the component
      */
     static PodSpecBuilder pod(String account, Container container) {
         PodSpec secured = new PodSpecBuilder()
@@ -132,10 +128,10 @@ public final class ZonePods {
     }
 
     /**
-     * A process of the product.
+     * Builds the container of a component. It has no CPU limit, because a throttled master would lose its Lease.
      *
-     * @param role as {@code statemesh run} names it; its JVM options are in the image
-     * @param memory request and limit; of the processor only the request is given, since a throttled master loses its lease
+     * @param role the argument of {@code statemesh run}, whose JVM options are in the image
+     * @param memory the request and limit
      */
     static ContainerBuilder process(String image, String role, String cpu, String memory) {
         return process(image, role, role, STATUS_PORT)
@@ -145,7 +141,7 @@ public final class ZonePods {
                 .endResources();
     }
 
-    /** One without resources yet, that has the JVM options of the role {@code like}. */
+    /** Builds a container without resources, with the JVM options of the role {@code like}. */
     static ContainerBuilder process(String image, String role, String like, int statusPort) {
         return new ContainerBuilder()
                 .withName(like)
@@ -156,7 +152,7 @@ public final class ZonePods {
                 .withContainerPort(statusPort)
                 .withProtocol("TCP")
                 .endPort()
-                // on a machine with much else to do a start takes its time, and another start would take no less
+                // Startup is slow on a busy machine, and a restart would not be faster.
                 .withStartupProbe(probe(statusPort, "/livez", 2, 150))
                 .withReadinessProbe(probe(statusPort, "/readyz", 2, 2))
                 .withLivenessProbe(probe(statusPort, "/livez", 10, 6))

@@ -25,7 +25,7 @@ import net.statemesh.api.run.Run;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
 
-/** Takes away what {@link ZoneInstaller} brought, and nothing else. Its client is an administrator. */
+/** Removes a zone, with its projects and the objects in its inventory. It needs an administrator's client. */
 public final class ZoneUninstaller {
 
     private final KubernetesClient administrator;
@@ -33,7 +33,11 @@ public final class ZoneUninstaller {
     private final NamedObjects objects;
     private final Inventory inventory;
 
-    /** @param patience for how long one object may take to go */
+    /**
+     * Creates an uninstaller.
+     *
+     * @param patience how long to wait for each deletion
+     */
     public ZoneUninstaller(KubernetesClient administrator, Duration patience) {
         this.administrator = administrator;
         this.patience = patience;
@@ -41,7 +45,10 @@ public final class ZoneUninstaller {
         this.inventory = new Inventory(administrator);
     }
 
-    /** What customers have in the zone, as {@code application project/name}, {@code run project/name}, {@code project name} or {@code volume project/name}; the default project is the zone's. */
+    /**
+     * Returns the customers' objects as {@code application project/name}, {@code run project/name}, {@code project
+     * name} or {@code volume project/name}. The default project is omitted.
+     */
     public List<String> inUse() {
         if (!isInstalled(Application.class)) {
             return List.of();
@@ -65,7 +72,7 @@ public final class ZoneUninstaller {
                 .toList();
     }
 
-    /** What {@link #uninstall} would remove, but for what customers have; empty where no zone is. Changes nothing. */
+    /** Returns what {@link #uninstall} would remove, apart from the customers' objects. */
     public List<Change> plan() {
         return inventory.read().reversed().stream()
                 .filter(name -> objects.find(name) != null)
@@ -74,11 +81,11 @@ public final class ZoneUninstaller {
     }
 
     /**
-     * Removes the zone: projects with all that is in them, then rights and settings, then the definitions, and last the namespace with
-     * the inventory, so that the same call goes on where one has ended early. A second time it does nothing.
+     * Removes volumes and projects, then the installed objects in reverse order. The namespace with the inventory goes
+     * last, so that an interrupted call can be repeated.
      *
-     * @param removed told of each object that is gone
-     * @return what still is not gone after the time given: a project ends only while a master runs
+     * @param removed receives each deleted object
+     * @return the objects that remain after the timeout; deleting a project needs a running master
      */
     public List<String> uninstall(Consumer<String> removed) {
         List<ObjectName> installed = List.copyOf(inventory.read().reversed());
@@ -91,15 +98,15 @@ public final class ZoneUninstaller {
         }
         for (int i = 0; i < installed.size() && left.isEmpty(); i++) {
             if (i == installed.size() - 1) {
-                // no master may write any more, and the list of what is left to do is still there
-                takeBackWhatMastersSaidOfNodes();
+                // Masters can no longer write, and the inventory still exists.
+                removeNodeConditions();
             }
             left = remove(List.of(installed.get(i)), removed);
         }
         return left;
     }
 
-    /** Applications first: they would claim their volumes again. */
+    /** Deletes applications first, because they would claim their volumes again. */
     private List<String> removeVolumes(Consumer<String> removed) {
         OwnVolumes volumes = new OwnVolumes(administrator);
         List<String> names = isInstalled(Application.class) ? volumes.spoken() : List.of();
@@ -119,8 +126,8 @@ public final class ZoneUninstaller {
         return left;
     }
 
-    /** Condition by condition: kubelets write to the same status all the time. */
-    private void takeBackWhatMastersSaidOfNodes() {
+    /** Patches single conditions, because kubelets keep writing the same status. */
+    private void removeNodeConditions() {
         String removal = ConditionTypes.SET_ON_NODES_BY_THE_ZONE.stream()
                 .map("{\"type\": \"%s\", \"$patch\": \"delete\"}"::formatted)
                 .collect(Collectors.joining(", ", "{\"status\": {\"conditions\": [", "]}}"));
@@ -138,7 +145,7 @@ public final class ZoneUninstaller {
         return administrator.resources(Project.class).list().getItems();
     }
 
-    /** All at once, since they end at the same time. */
+    /** Requests all deletions before waiting, so that they proceed in parallel. */
     private List<String> remove(List<ObjectName> names, Consumer<String> removed) {
         Map<ObjectName, String> uids = new LinkedHashMap<>();
         for (ObjectName name : names) {
@@ -153,7 +160,7 @@ public final class ZoneUninstaller {
         return left;
     }
 
-    /** A process is gone when its pods are: until then it needs its rights, to leave in an orderly way. */
+    /** Deletes workloads in the foreground, because their pods need their permissions to shut down. */
     private void delete(ObjectName name) {
         boolean runs = name.apiVersion().startsWith("apps/");
         objects.resource(name)
@@ -162,7 +169,7 @@ public final class ZoneUninstaller {
                         .delete());
     }
 
-    /** A master that still runs makes its Lease anew at once. That is another one, which goes with the namespace. */
+    /** A running master recreates its Lease immediately. The new one is deleted with the namespace. */
     private static boolean isOther(@Nullable HasMetadata found, String uid) {
         return found == null || !uid.equals(found.getMetadata().getUid());
     }
@@ -181,7 +188,7 @@ public final class ZoneUninstaller {
         }
     }
 
-    /** A kind of that name may be somebody else's. */
+    /** Checks the inventory, because a CRD with this name may belong to other software. */
     private boolean isInstalled(Class<? extends HasMetadata> kind) {
         String definition = HasMetadata.getFullResourceName(kind);
         return inventory.read().stream()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a zone's API server must hold before the first application: definitions, rights, settings. */
+/** Installs and uninstalls a zone's CRDs, RBAC objects, settings and pods. */
 @NullMarked
 package net.statemesh.zone.install;
 

@@ -18,14 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands in the election of the zone's leader. Has a thread and a connection of its own, so that no amount of other work keeps it from
- * renewing in time.
+ * Runs this master's side of the leader election (ADR 13).
+ *
+ * <p>The pure {@link Election} chooses each step: sleep, read the Lease, or write it with the resource version last
+ * seen. This class performs the step, reports the result, and publishes the term and its deadline to
+ * {@link Leadership}. A leader that cannot renew stops writing but does not exit, and resumes if no other master has
+ * taken the Lease.
+ *
+ * <p>The loop has its own platform thread and connection, so that other work cannot delay a renewal. Other threads only
+ * read {@code Leadership}, and {@link #close} stops the loop before it releases the Lease.
  */
 public final class LeaderElection implements AutoCloseable {
-    /** Far beyond the timeouts of a request, and what a machine under load adds to them. */
+    /** Far longer than a request's timeouts, even on a loaded machine. */
     private static final Duration MAX_TURN = Duration.ofSeconds(30);
 
-    /** The Lease is not, or no longer, what the write was meant for. */
+    /** The Lease was deleted or changed since it was read. */
     private static final Set<Integer> REFUSALS = Set.of(404, 409);
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
@@ -46,16 +53,16 @@ public final class LeaderElection implements AutoCloseable {
         this.times = times;
         this.election = new Election(candidate, times, System.nanoTime());
         this.client = new KubernetesClientBuilder()
-                .withConfig(impatient(config, times))
+                .withConfig(withShortTimeouts(config, times))
                 .build();
         this.lease = new ZoneLease(client, Clock.systemUTC(), times.lease());
         this.thread = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
     }
 
     /**
-     * Stands at once.
+     * Joins the election.
      *
-     * @param candidate name that no other process, also no earlier one that may still run, has
+     * @param candidate a name that is unique among all processes that may still run
      */
     public static LeaderElection start(Config config, String candidate, LeaseTimes times) {
         LeaderElection election = new LeaderElection(config, candidate, times);
@@ -63,8 +70,8 @@ public final class LeaderElection implements AutoCloseable {
         return election;
     }
 
-    /** An answer that comes later than this is of no use. */
-    private static Config impatient(Config config, LeaseTimes times) {
+    /** Limits requests to the time for which a renewal is valid, without retries. */
+    private static Config withShortTimeouts(Config config, LeaseTimes times) {
         return new ConfigBuilder(config)
                 .withRequestTimeout((int) times.actFor().toMillis())
                 .withConnectionTimeout((int) times.actFor().toMillis())
@@ -76,7 +83,7 @@ public final class LeaderElection implements AutoCloseable {
         return leadership;
     }
 
-    /** Whether it goes on: each of its turns takes no longer than a request that nobody answers. */
+    /** Returns whether the loop has started an iteration recently. */
     public boolean isAlive() {
         return System.nanoTime() - lastTurnNanos < MAX_TURN.toNanos();
     }
@@ -87,7 +94,7 @@ public final class LeaderElection implements AutoCloseable {
             try {
                 step(election.next(System.nanoTime()));
             } catch (InterruptedException e) {
-                // by close, which the condition of the loop sees
+                // Only stop() interrupts, and it ends the loop.
                 LOG.trace("candidate={} interrupted", candidate, e);
             } catch (KubernetesClientException e) {
                 failed(e);
@@ -122,7 +129,7 @@ public final class LeaderElection implements AutoCloseable {
             lastFailure = "";
         }
         if (!closed && leadership.update(election)) {
-            LOG.info("candidate={} {}; leader={}", candidate, ended ? "leads no more" : "leads", seen.holder());
+            LOG.info("candidate={} {}; leader={}", candidate, ended ? "no longer leads" : "leads", seen.holder());
         }
     }
 
@@ -139,15 +146,15 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /** Acts no more, and lets go of the Lease so that the next leader need not wait. What acted must have been closed before. */
+    /** Stops leading and releases the Lease, so that the next leader need not wait. Close all controllers first. */
     @Override
     public void close() {
         stop();
         try {
-            letGo();
+            releaseLease();
         } catch (KubernetesClientException e) {
             LOG.info(
-                    "candidate={} cannot let go, the next leader waits {}: {}",
+                    "candidate={} cannot release the Lease, the next leader waits {}: {}",
                     candidate,
                     times.lease(),
                     e.getMessage());
@@ -155,7 +162,7 @@ public final class LeaderElection implements AutoCloseable {
         client.close();
     }
 
-    private void letGo() {
+    private void releaseLease() {
         Step.Write release = election.release();
         if (release == null) {
             return;
@@ -163,7 +170,7 @@ public final class LeaderElection implements AutoCloseable {
         try {
             lease.write(release.lease());
         } catch (KubernetesClientException e) {
-            // the renewal whose answer was not waited for
+            // An interrupted renewal may have changed the Lease's version.
             election.saw(lease.read(), System.nanoTime());
             Step.Write again = election.release();
             if (!REFUSALS.contains(e.getCode()) || again == null) {
@@ -171,10 +178,10 @@ public final class LeaderElection implements AutoCloseable {
             }
             lease.write(again.lease());
         }
-        LOG.info("candidate={} lets go", candidate);
+        LOG.info("candidate={} released the Lease", candidate);
     }
 
-    /** As if the process had been killed: the Lease stays as it is. */
+    /** Stops without releasing the Lease, as if the process had been killed. */
     public void abandon() {
         stop();
         client.close();

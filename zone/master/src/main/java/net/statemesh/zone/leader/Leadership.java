@@ -13,7 +13,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import net.statemesh.zone.plan.leader.Election;
 
-/** Whether this master leads, for everyone who acts. It ends by the clock alone: no thread has to run for that. */
+/**
+ * The thread-safe view of whether this master leads. The permission to act expires by the monotonic clock, so no thread
+ * has to run to revoke it.
+ */
 public final class Leadership {
     private record Standing(long term, long actUntilNanos) {}
 
@@ -26,13 +29,12 @@ public final class Leadership {
         this.nanoTime = nanoTime;
     }
 
-    /** Whether this master may act right now. */
     public boolean mayAct() {
         Standing now = standing;
         return now.term() != 0 && nanoTime.getAsLong() - now.actUntilNanos() < 0;
     }
 
-    /** Waits until this master leads; gives the number of the term. */
+    /** Blocks until this master leads, and returns the term's number. */
     public long awaitTerm() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -45,7 +47,7 @@ public final class Leadership {
         }
     }
 
-    /** Waits until another master leads or this one let go. A leader that only cannot renew stays in its term, without acting. */
+    /** Blocks until the term ends. A leader that merely cannot renew stays in its term, without acting. */
     public void awaitEnd(long term) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -57,7 +59,7 @@ public final class Leadership {
         }
     }
 
-    /** The same, but no longer than so long; gives whether the term has ended. */
+    /** Waits with a timeout, and returns whether the term has ended. */
     public boolean awaitEnd(long term, Duration atMost) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -71,7 +73,7 @@ public final class Leadership {
         }
     }
 
-    /** A client like this one that sends nothing but reads while {@link #mayAct} is false. The caller closes it. */
+    /** Creates a client that sends only reads while {@link #mayAct} is false. The caller closes it. */
     public KubernetesClient guarded(Config config) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
@@ -79,7 +81,7 @@ public final class Leadership {
                 .build();
     }
 
-    /** Gives whether this changes who leads. */
+    /** Returns whether the term changed. */
     boolean update(Election election) {
         Standing before = standing;
         lock.lock();
@@ -92,7 +94,7 @@ public final class Leadership {
         return before.term() != election.term();
     }
 
-    /** Nothing more is written from now on, whatever the Lease says. */
+    /** Revokes the permission to write, regardless of the Lease. */
     void end() {
         lock.lock();
         try {
@@ -103,7 +105,7 @@ public final class Leadership {
         }
     }
 
-    /** Looks at the clock as late as can be: for each request, and each repetition of one, just before it is sent. */
+    /** Checks the deadline immediately before each request and retry. */
     private final class Guard implements Interceptor {
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {

@@ -3,7 +3,7 @@ package net.statemesh.zone.leader;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** A write that was not sent, because another master may lead by now. */
+/** Thrown instead of sending a write when another master may be leading. */
 public final class NotLeadingException extends KubernetesClientException {
     private static final long serialVersionUID = 1;
 

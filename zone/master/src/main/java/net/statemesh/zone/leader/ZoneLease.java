@@ -16,7 +16,10 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.zone.plan.leader.LeaseRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The Lease {@value net.statemesh.api.SystemNames#NAMESPACE}/{@value #NAME}: whoever holds it leads the zone. */
+/**
+ * Reads and writes the Lease {@value net.statemesh.api.SystemNames#NAMESPACE}/{@value #NAME}, whose holder leads the
+ * zone.
+ */
 public final class ZoneLease {
     public static final String NAME = "statemesh-master";
 
@@ -31,7 +34,7 @@ public final class ZoneLease {
         this.usual = usual;
     }
 
-    /** What an installer puts there: nobody leads yet, so nobody needs to be waited for. */
+    /** Returns the Lease without a holder, which the first master can acquire without waiting. */
     public static Lease free() {
         return new LeaseBuilder()
                 .withNewMetadata()
@@ -46,7 +49,7 @@ public final class ZoneLease {
         return record(last);
     }
 
-    /** Refused with 409 or 404 when the Lease has another version than {@code wanted} names. */
+    /** Fails with status 409 or 404 unless the Lease has the version in {@code wanted}. */
     LeaseRecord write(LeaseRecord wanted) {
         ZonedDateTime now = clock.instant().truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
         LeaseBuilder lease = new LeaseBuilder(free())

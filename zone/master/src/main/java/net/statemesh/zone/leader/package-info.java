@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: holds the zone's Lease, and lets nothing be written by a master that does not lead. */
+/** Holds the zone's Lease, and blocks writes from a master that does not lead. */
 @NullMarked
 package net.statemesh.zone.leader;
 

@@ -22,9 +22,9 @@ import net.statemesh.zone.queue.Workers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out {@link MemberPlan}. */
+/** Keeps a health member pod beside each kubelet, as {@link MemberPlan} decides. */
 public final class MemberController implements AutoCloseable {
-    /** The plan is about all nodes at once, so that there is one key, and one worker. */
+    /** The only queue key, because the plan covers all nodes at once. */
     private static final String ALL = "members";
 
     private static final int CONFLICT = 409;
@@ -38,7 +38,7 @@ public final class MemberController implements AutoCloseable {
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Workers<String> worker;
 
-    /** Starts at once; the cache must have seen the whole zone. */
+    /** Starts the controller. The cache must be synced. */
     public MemberController(KubernetesClient client, ZoneCache cache, String image, Clock clock) {
         this.client = client;
         this.cache = cache;
@@ -88,7 +88,7 @@ public final class MemberController implements AutoCloseable {
             if (e.getCode() != CONFLICT) {
                 throw e;
             }
-            // the watch has not shown it yet
+            // The pod exists, but the watch has not shown it yet.
         }
     }
 
@@ -97,7 +97,7 @@ public final class MemberController implements AutoCloseable {
         LOG.info("member {} node={}", why, pod.getSpec().getNodeName());
     }
 
-    /** The pod last: as long as it is there, the rest is tried again. */
+    /** Deletes the pod last, so that a failure is retried. */
     private void remove(Pod pod) {
         String name = pod.getMetadata().getName();
         client.rbac()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: keeps a member of the health protocol beside each kubelet that is not StateMesh's own agent. */
+/** Runs a health member pod on each node that has a kubelet instead of StateMesh's agent. */
 @NullMarked
 package net.statemesh.zone.member;
 

@@ -11,7 +11,9 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down when somebody keeps replicas away from a node, and when they may come again. The end of a drain is the drain's to tell. */
+/**
+ * Records Events when a node is cordoned or uncordoned. The drain controller reports the uncordoning of a drained node.
+ */
 public final class CordonEvents {
     private final EventRecorder events;
 
@@ -19,7 +21,7 @@ public final class CordonEvents {
         this.events = events;
     }
 
-    /** From now on; what was so before was written down when it came. */
+    /** Registers the handler, which reports only later changes. */
     public static void register(ZoneCache cache, EventRecorder events) {
         cache.nodes().addEventHandler(ChangeHandler.comparing(new CordonEvents(events)::changed, gone -> {}));
     }
@@ -31,14 +33,14 @@ public final class CordonEvents {
         }
         if (!use.isOpen()) {
             String message =
-                    "no new replicas come to this node" + (use.cordonedBy().isEmpty() ? "" : ": " + use.cordonedBy());
+                    "the node accepts no new replicas" + (use.cordonedBy().isEmpty() ? "" : ": " + use.cordonedBy());
             events.record(node, EventRecorder.NORMAL, Reason.CORDONED, message);
         } else if (!wasDrained(node)) {
-            events.record(node, EventRecorder.NORMAL, Reason.UNCORDONED, "replicas may come to this node again");
+            events.record(node, EventRecorder.NORMAL, Reason.UNCORDONED, "the node accepts new replicas again");
         }
     }
 
-    /** An earlier drain that was taken back says so, and has nothing more to tell. */
+    /** Ignores an earlier drain whose cancellation was already reported. */
     private static boolean wasDrained(Node node) {
         return StatusConditions.of(node, ConditionTypes.DRAINED)
                 .filter(drained -> !Reason.UNCORDONED.equals(drained.getReason()))

@@ -14,15 +14,15 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.zone.plan.node.LeaseWatch;
 
 /**
- * What is to be written on a node because of its lease, so that everybody reads it there: time is the master's alone. Pure; none when the
- * node says so already.
+ * Computes the node conditions that follow from a Lease's age, so that only the master measures time. Each method
+ * returns no conditions if the node already has them.
  */
 final class LeaseMarks {
     static final String RENEWS = "the node renews its lease again";
 
     private LeaseMarks() {}
 
-    /** Kubernetes itself takes {@code Ready} from nodes that another kubelet runs. */
+    /** Applies only to StateMesh's agent. Kubernetes itself resets {@code Ready} for kubelets. */
     static List<NodeMark> silent(Node node) {
         return NodeAgent.runs(node) && has(node, StatusConditions.READY, Condition.TRUE)
                 ? List.of(new NodeMark(
@@ -33,7 +33,7 @@ final class LeaseMarks {
                 : List.of();
     }
 
-    /** A dead node is not lost as well: others have looked after it. */
+    /** A dead node is not also marked lost, because its replicas are already replaced. */
     static List<NodeMark> lost(Node node) {
         List<NodeMark> marks = new ArrayList<>(silent(node));
         NodeLife life = NodeLife.of(node);
@@ -48,7 +48,7 @@ final class LeaseMarks {
         return marks;
     }
 
-    /** Takes the master's own marks back; an agent that only writes changes would not. */
+    /** Reverts the master's conditions, which an agent that writes only changes would leave. */
     static List<NodeMark> reporting(Node node) {
         List<NodeMark> marks = new ArrayList<>();
         boolean silenced = StatusConditions.of(node, StatusConditions.READY)

@@ -24,16 +24,18 @@ import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.node.LeaseWatch;
 import net.statemesh.zone.plan.node.LeaseWatch.Verdict;
 
-/** Watches the leases of nodes, and writes on a node what its silence means ({@link LeaseMarks}); ends no pod itself. */
+/**
+ * Watches the nodes' Leases and marks silent and lost nodes ({@link LeaseMarks}). It leaves their pods to the owners'
+ * controllers and {@link OrphanedPods}.
+ */
 public final class NodeController implements AutoCloseable {
-    /** How often silence is judged. */
     static final Duration TICK = Duration.ofSeconds(5);
-    /** A tick that comes so late means that the master itself was away. */
+    /** A tick this late means that the master itself was paused. */
     static final Duration LATE = TICK.multipliedBy(3);
 
     /**
-     * Renewals after which a node that was called dead is used without heartbeats: the first may have been on its way when it died, and a
-     * member that comes up with its node is heard before the last.
+     * The number of Lease renewals after which a dead node is used again without heartbeats. The first may have been in
+     * flight when it died, and a restarted member sends heartbeats before the last.
      */
     static final int PROOF_OF_LIFE = 4;
 
@@ -46,7 +48,7 @@ public final class NodeController implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final ReentrantLock lock = new ReentrantLock();
     private final LeaseWatch leases = new LeaseWatch();
-    /** Whose silence this master has watched long enough itself. */
+    /** The nodes that this master has itself seen silent for long enough to be lost. */
     private final Set<String> watchedSilence = ConcurrentHashMap.newKeySet();
 
     private final Map<String, NodeLife> told = new ConcurrentHashMap<>();
@@ -55,11 +57,10 @@ public final class NodeController implements AutoCloseable {
     private long lastTickNanos;
 
     /**
-     * Starts at once; the cache must have seen the whole zone.
+     * Starts the controller. The cache must be synced.
      *
-     * @param lifeChanged told the name of a node whose life changed
-     * @param heardOtherwise whether the health protocol hears this node: then its lease says nothing
-     * @param nanoTime monotonic clock
+     * @param lifeChanged receives the name of a node whose state changed
+     * @param heardOtherwise whether the health protocol covers a node, whose Lease is then ignored
      */
     public NodeController(
             ZoneCache cache,
@@ -80,7 +81,7 @@ public final class NodeController implements AutoCloseable {
         cache.leases().addEventHandler(ChangeHandler.of(this::observe, gone -> {}));
         cache.nodes()
                 .addEventHandler(ChangeHandler.of(
-                        node -> tellIfChanged(node.getMetadata().getName()), this::forget));
+                        node -> notifyIfChanged(node.getMetadata().getName()), this::forget));
         this.ticker = Daemon.start("node-leases", Set.of(), () -> {
             tick();
             return TICK;
@@ -88,8 +89,8 @@ public final class NodeController implements AutoCloseable {
     }
 
     /**
-     * What a node is now. One that is not the zone's any more is taken to be well, since nobody judges it. One that an earlier master
-     * called lost is only silent, until this one has watched it as long: it may have returned meanwhile, and replicas of a lost node end.
+     * Returns the node's state. A node outside the zone counts as ready. One that an earlier master marked lost counts
+     * as silent until this master confirms it, because it may have returned and a lost node's replicas are deleted.
      */
     public NodeLife life(String name) {
         Node node = cache.nodes().getIndexer().getByKey(name);
@@ -102,7 +103,7 @@ public final class NodeController implements AutoCloseable {
         ticker.close();
     }
 
-    /** Judges every node once. */
+    /** Evaluates every node once. */
     void tick() {
         long now = nanoTime.getAsLong();
         List<Node> nodes = cache.nodes().getIndexer().list();
@@ -119,14 +120,14 @@ public final class NodeController implements AutoCloseable {
                 case UNDECIDED -> {}
                 case REPORTS -> found(node);
                 case SILENT -> silent(node, false);
-                // when nobody reports, it may be the master that hears nothing
+                // If no node reports, the fault may be the master's.
                 case LOST -> silent(node, anyoneReports);
             }
         }
         orphans.collect(now);
     }
 
-    /** A dead node renews its lease, but sends no heartbeats: who does that for it may not have come up again. */
+    /** Revives a dead node that keeps renewing its Lease, since its health member may not have restarted. */
     private void returnedSilently(Node node) {
         String name = node.getMetadata().getName();
         long renewals = renewals(name);
@@ -166,7 +167,7 @@ public final class NodeController implements AutoCloseable {
         if ((news || !marks.isEmpty()) && isSilentForTheApi(node)) {
             if (news) {
                 watchedSilence.add(name);
-                tellIfChanged(name);
+                notifyIfChanged(name);
             }
             if (!marks.isEmpty()) {
                 writer.tryToMark(node, EventRecorder.WARNING, marks);
@@ -174,7 +175,7 @@ public final class NodeController implements AutoCloseable {
         }
     }
 
-    /** Asks the API server itself: the watch may be what is late. */
+    /** Reads the Lease from the API server, because the watch may be lagging. */
     private boolean isSilentForTheApi(Node node) {
         return switch (writer.readLease(node.getMetadata().getName())) {
             case NodeStatusWriter.Read.Unreachable() -> {
@@ -194,8 +195,8 @@ public final class NodeController implements AutoCloseable {
         }
     }
 
-    /** Heartbeats come often and mean nothing to applications. */
-    private void tellIfChanged(String name) {
+    /** Ignores node updates that leave the state unchanged. */
+    private void notifyIfChanged(String name) {
         NodeLife now = life(name);
         NodeLife before = now == NodeLife.GONE ? told.remove(name) : told.put(name, now);
         if (before != now) {
@@ -238,7 +239,7 @@ public final class NodeController implements AutoCloseable {
         locked(() -> leases.forget(name));
         watchedSilence.remove(name);
         told.remove(name);
-        tellIfChanged(name);
+        notifyIfChanged(name);
     }
 
     private void locked(Runnable change) {

@@ -15,23 +15,22 @@ import net.statemesh.zone.exact.ExactPatch;
 import net.statemesh.zone.plan.Conditions;
 
 /**
- * What the master says about a node.
+ * A condition that the master sets on a node.
  *
- * @param type of the condition
  * @param status {@code True}, {@code False} or {@code Unknown}
  * @param reason one of {@link Reason}
  */
 public record NodeMark(String type, String status, String reason, String message) {
-    /** The same said under another type. */
+    /** Returns a copy with another type. */
     public NodeMark as(String other) {
         return new NodeMark(other, status, reason, message);
     }
 
     /**
-     * Writes it unless the node says so already; the condition's time stays while its reason does. Fails with a conflict when the node has changed
-     * since it was seen.
+     * Writes the condition if it differs, and keeps its transition time while the reason is unchanged. Fails with a
+     * conflict if the node has changed.
      *
-     * @return whether the reason is news
+     * @return whether the reason changed
      */
     public boolean bringUpToDate(KubernetesClient client, Node node, Instant now) {
         Optional<NodeCondition> said =
@@ -44,7 +43,7 @@ public record NodeMark(String type, String status, String reason, String message
         return said.isEmpty();
     }
 
-    /** @param now RFC 3339 */
+    /** Builds the condition with an RFC 3339 transition time. */
     NodeCondition condition(String now) {
         return new NodeConditionBuilder()
                 .withType(type)

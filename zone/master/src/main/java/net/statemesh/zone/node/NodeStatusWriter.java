@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads leases from, and writes silence to, the API server itself. */
+/** Reads node Leases, bypassing the cache, and writes node conditions. */
 public final class NodeStatusWriter {
-    /** What the API server says about a lease. */
+    /** The result of reading a Lease. */
     sealed interface Read {
-        /** It did not answer. */
+        /** The request failed. */
         record Unreachable() implements Read {}
 
-        /** The time that the node wrote; empty when there is no lease. */
+        /** The renewal time, or an empty string if there is none. */
         record Renewal(String time) implements Read {}
     }
 
@@ -55,23 +55,22 @@ public final class NodeStatusWriter {
         }
     }
 
-    /** The time that the node wrote last, as text. */
     static @Nullable String renewal(Lease lease) {
         return lease.getSpec() == null || lease.getSpec().getRenewTime() == null
                 ? null
                 : lease.getSpec().getRenewTime().toString();
     }
 
-    /** Takes the verdict back that the node is dead. */
+    /** Revokes the verdict that the node is dead. */
     void markAnswering(Node node) {
-        String message = LeaseMarks.RENEWS + ", but no heartbeats arrive: from now on its lease alone tells how it is";
+        String message = LeaseMarks.RENEWS + ", but no heartbeats arrive: its state now depends only on its lease";
         tryToMark(
                 node,
                 EventRecorder.WARNING,
                 List.of(new NodeMark(ConditionTypes.ALIVE, "Unknown", Reason.NODE_REPORTS, message)));
     }
 
-    /** Who judges tries again. The event says the last of the marks, which says most. */
+    /** Writes the conditions and an Event for the last one. Failures are only logged, because the next tick retries. */
     void tryToMark(Node node, String eventType, List<NodeMark> marks) {
         try {
             mark(node, marks);
@@ -83,8 +82,7 @@ public final class NodeStatusWriter {
     }
 
     /**
-     * Sets these conditions at once, if the node is still as it was seen. Fabric8's KubernetesClientException when the API server does not
-     * take them.
+     * Sets the conditions in one patch. Throws KubernetesClientException if the node has changed or the request fails.
      */
     public void mark(Node node, List<NodeMark> marks) {
         String now = Conditions.timestamp(clock.instant());

@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends pods of projects whose node is gone, and those that are to end on a node that is dead: nobody else could confirm their end, so they
- * would stay, whoever owns them. On somebody's Kubernetes, pods outside of projects are that cluster's own. Used by one thread.
+ * Force-deletes pods whose node is gone, and terminating pods on dead nodes, because no node will confirm their
+ * termination. In an existing cluster it handles only the pods of projects. Not thread-safe.
  */
 public final class OrphanedPods {
-    /** Time for the node to come back, and for the application's own controller to replace its replicas. */
+    /** The time for the node to return, or for the owner's controller to replace the pod. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(OrphanedPods.class);
@@ -41,7 +41,11 @@ public final class OrphanedPods {
         this(client, cache, events, false);
     }
 
-    /** @param everywhere whether nobody else sees to pods outside of projects */
+    /**
+     * Creates the collector.
+     *
+     * @param everywhere whether to handle pods outside projects too
+     */
     public OrphanedPods(KubernetesClient client, ZoneCache cache, EventRecorder events, boolean everywhere) {
         this.everywhere = everywhere;
         this.client = client;
@@ -49,7 +53,7 @@ public final class OrphanedPods {
         this.events = events;
     }
 
-    /** One look; asks the API server itself before it ends anything. */
+    /** Runs one pass. It rereads the node from the API server before each deletion. */
     void collect(long nowNanos) {
         List<Pod> orphans = cache.pods().getIndexer().list().stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null)
@@ -60,7 +64,7 @@ public final class OrphanedPods {
                                         .getIndexer()
                                         .getByKey(pod.getMetadata().getNamespace())
                                 != null)
-                .filter(pod -> nobodyIsLeft(
+                .filter(pod -> isOrphaned(
                         pod, cache.nodes().getIndexer().getByKey(pod.getSpec().getNodeName())))
                 .toList();
         Set<String> uids =
@@ -70,14 +74,14 @@ public final class OrphanedPods {
             long since = orphanedSinceNanos.computeIfAbsent(pod.getMetadata().getUid(), unknown -> nowNanos);
             if (nowNanos - since >= GRACE.toNanos()) {
                 Node node = client.nodes().withName(pod.getSpec().getNodeName()).get();
-                if (nobodyIsLeft(pod, node)) {
+                if (isOrphaned(pod, node)) {
                     end(pod, node == null);
                 }
             }
         }
     }
 
-    /** Its name would be given again while it may still run on a node that is only cut off. */
+    /** A StatefulSet would reuse the pod's name while it may still run on a partitioned node. */
     private static boolean isStateful(Pod pod, @Nullable Node node) {
         return node != null
                 && WorkloadKey.above(pod)
@@ -85,7 +89,7 @@ public final class OrphanedPods {
                         .isPresent();
     }
 
-    private static boolean nobodyIsLeft(Pod pod, @Nullable Node node) {
+    private static boolean isOrphaned(Pod pod, @Nullable Node node) {
         return switch (NodeLife.of(node)) {
             case GONE -> true;
             case DEAD -> pod.getMetadata().getDeletionTimestamp() != null;

@@ -9,17 +9,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import net.statemesh.zone.cache.ZoneCache;
 
-/** Nodes of the cluster that are not, or no longer, the zone's: no controller sees them, but replicas may still be there. */
+/**
+ * Detects cluster nodes outside the zone's selector. Controllers do not watch them, but they may still run replicas.
+ */
 public final class OtherNodes {
-    /** An answer is good for so long. */
-    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
-    private record Answer(boolean there, long atNanos) {}
+    private record Lookup(boolean there, long atNanos) {}
 
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final LongSupplier nanoTime;
-    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Lookup> lookups = new ConcurrentHashMap<>();
 
     public OtherNodes(KubernetesClient client, ZoneCache cache, LongSupplier nanoTime) {
         this.client = client;
@@ -27,14 +28,14 @@ public final class OtherNodes {
         this.nanoTime = nanoTime;
     }
 
-    /** Asks the API server about a node that the cache does not have; one that cannot be asked about is taken to be there. */
+    /** Returns whether the node exists outside the zone. If the API request fails, it assumes so. */
     public boolean has(String name) {
         if (cache.nodes().getIndexer().getByKey(name) != null) {
             return false;
         }
         long now = nanoTime.getAsLong();
-        answers.values().removeIf(answer -> now - answer.atNanos() >= REMEMBERED.toNanos());
-        return answers.computeIfAbsent(name, unknown -> new Answer(isThere(unknown), now))
+        lookups.values().removeIf(answer -> now - answer.atNanos() >= CACHE_TTL.toNanos());
+        return lookups.computeIfAbsent(name, unknown -> new Lookup(isThere(unknown), now))
                 .there();
     }
 

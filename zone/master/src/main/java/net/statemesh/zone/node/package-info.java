@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: marks nodes that stopped reporting, and tells others which nodes are there. */
+/** Marks nodes that have stopped reporting, and provides node states to other controllers. */
 @NullMarked
 package net.statemesh.zone.node;
 

@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
 
 /**
- * The account of a pod, where clients look for it: a token that expires, ends with the pod, and is written anew by the kubelet before. What
- * Kubernetes before 1.21 mounts by itself lasts for ever.
+ * Mounts a service account token at the standard path. The token expires, is bound to the pod and is rotated by the
+ * kubelet, unlike the one that Kubernetes before 1.21 mounts.
  */
 public final class AccountVolume {
     private static final String NAME = "account";

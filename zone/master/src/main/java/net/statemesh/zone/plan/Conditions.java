@@ -43,7 +43,7 @@ public final class Conditions {
         return List.copyOf(next);
     }
 
-    /** RFC 3339 with seconds, as Kubernetes writes times. */
+    /** Formats a time as Kubernetes does: RFC 3339 with whole seconds. */
     public static String timestamp(Instant instant) {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }

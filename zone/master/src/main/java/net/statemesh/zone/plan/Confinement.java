@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 
-/** What the zone's own pods may do: their work, and nothing else. */
+/** The restricted security contexts of the zone's own pods. */
 public final class Confinement {
-    /** Unprivileged; no file of the image is theirs. */
+    /** An unprivileged user that owns no file in the image. */
     private static final long USER = 65_532;
 
     private Confinement() {}

@@ -28,7 +28,7 @@ public final class LabelSelectors {
                 selector, Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.<String, String>of()));
     }
 
-    /** As a query has it: {@code app=web,tier in (a,b)}. The same text for the same selector. */
+    /** Returns the canonical query form, for example {@code app=web,tier in (a,b)}. */
     public static String text(LabelSelector selector) {
         return Stream.concat(
                         exact(selector).entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()),
@@ -37,7 +37,7 @@ public final class LabelSelectors {
                 .collect(Collectors.joining(","));
     }
 
-    /** The labels that must be there with just these values. */
+    /** Returns the selector's matchLabels. */
     public static Map<String, String> exact(LabelSelector selector) {
         return Objects.requireNonNullElse(selector.getMatchLabels(), Map.of());
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: what the controllers of a zone decide, without clock, I/O, threads or randomness of their own. */
+/** The controllers' decisions as pure code, without clocks, I/O, threads or randomness. */
 @NullMarked
 package net.statemesh.zone.plan;
 

@@ -37,7 +37,7 @@ final class ProjectAccess implements AutoCloseable {
 
     private final KubernetesClient client;
     private final ZoneCache cache;
-    private final ProjectWalls objects;
+    private final ProjectObjectWriter objects;
     private final SharedIndexInformer<ClusterRole> readerRoles;
     private final SharedIndexInformer<ClusterRoleBinding> readerBindings;
     private final SharedIndexInformer<Role> releaseRoles;
@@ -45,7 +45,7 @@ final class ProjectAccess implements AutoCloseable {
     private final SharedIndexInformer<RoleBinding> consoleBindings;
 
     /** @param changed is given the name of a project that must be reconciled */
-    ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectWalls objects, Consumer<String> changed) {
+    ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectObjectWriter objects, Consumer<String> changed) {
         this.client = client;
         this.cache = cache;
         this.objects = objects;

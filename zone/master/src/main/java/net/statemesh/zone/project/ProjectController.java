@@ -22,21 +22,24 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps every project as its spec says. Keys are names of projects, which are names of namespaces too. */
+/**
+ * Reconciles each Project's namespace, policies, quota, RBAC objects and status. A project and its namespace have the
+ * same name.
+ */
 public final class ProjectController implements AutoCloseable {
     private static final int WORKERS = 2;
 
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final PodView pods;
-    private final ProjectWalls walls;
+    private final ProjectObjectWriter objectWriter;
     private final ProjectAccess access;
     private final ProjectRemoval removal;
     private final String actor;
     private final Clock clock;
     private final Workers<String> workers;
 
-    /** Starts at once; the cache must have seen the whole zone. */
+    /** Starts the controller. The cache must be synced. */
     public ProjectController(
             KubernetesClient client,
             ZoneCache cache,
@@ -47,8 +50,8 @@ public final class ProjectController implements AutoCloseable {
         this.client = client;
         this.cache = cache;
         this.pods = pods;
-        this.walls = new ProjectWalls(client, cache);
-        this.access = new ProjectAccess(client, cache, walls, queue::add);
+        this.objectWriter = new ProjectObjectWriter(client, cache);
+        this.access = new ProjectAccess(client, cache, objectWriter, queue::add);
         this.removal = new ProjectRemoval(client, cache, pods);
         this.actor = actor;
         this.clock = clock;
@@ -66,16 +69,16 @@ public final class ProjectController implements AutoCloseable {
         if (project == null) {
             return;
         }
-        ProjectSummary summary = new ProjectSummary(project, actor, clock.instant(), unwalled());
+        ProjectSummary summary = new ProjectSummary(project, actor, clock.instant(), unenforcedNodes());
         if (project.getMetadata().getDeletionTimestamp() != null) {
             remove(project, summary);
         } else if (!project.getMetadata().getFinalizers().contains(Finalizers.PROJECT)) {
             writeFinalizers(project, true);
-        } else if (isSomebodyElses(cache.namespaces().getIndexer().getByKey(name), name)) {
+        } else if (isForeignNamespace(cache.namespaces().getIndexer().getByKey(name), name)) {
             writeStatus(project, summary.namespaceTaken());
         } else {
             ProjectObjects objects = new ProjectObjects(project, access.members(name));
-            walls.build(objects);
+            objectWriter.build(objects);
             access.reconcile(name, objects);
             writeStatus(
                     project,
@@ -85,7 +88,7 @@ public final class ProjectController implements AutoCloseable {
         }
     }
 
-    private List<String> unwalled() {
+    private List<String> unenforcedNodes() {
         return cache.nodesWithoutPolicyEnforcement().stream()
                 .map(node -> node.getMetadata().getName())
                 .sorted()
@@ -97,7 +100,7 @@ public final class ProjectController implements AutoCloseable {
             return;
         }
         String name = project.getMetadata().getName();
-        boolean ours = !isSomebodyElses(cache.namespaces().getIndexer().getByKey(name), name);
+        boolean ours = !isForeignNamespace(cache.namespaces().getIndexer().getByKey(name), name);
         String left = ours ? removal.nextStep(name) : "";
         if (left.isEmpty()) {
             access.remove(new ProjectObjects(project));
@@ -107,8 +110,11 @@ public final class ProjectController implements AutoCloseable {
         }
     }
 
-    /** A namespace that was there before the project; {@code default} exists in every cluster and is taken over. */
-    private static boolean isSomebodyElses(@Nullable Namespace namespace, String project) {
+    /**
+     * Returns whether the namespace exists without this project's label. The namespace {@code default} is always
+     * adopted.
+     */
+    private static boolean isForeignNamespace(@Nullable Namespace namespace, String project) {
         if (namespace == null || project.equals(SystemNames.DEFAULT_PROJECT)) {
             return false;
         }
@@ -117,7 +123,7 @@ public final class ProjectController implements AutoCloseable {
         return !project.equals(labels.get(Labels.PROJECT));
     }
 
-    /** Fails with a conflict when somebody changed the project meanwhile. */
+    /** Fails with a conflict if the project has changed. */
     private void writeFinalizers(Project project, boolean present) {
         List<String> finalizers = new ArrayList<>(project.getMetadata().getFinalizers());
         finalizers.remove(Finalizers.PROJECT);

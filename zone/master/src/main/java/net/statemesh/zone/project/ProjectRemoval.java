@@ -21,7 +21,9 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
-/** Empties a project: applications and runs first, so that every replica gets its time to end; the namespace last. */
+/**
+ * Empties a project. Applications and runs go first, so that pods terminate gracefully, and the namespace goes last.
+ */
 final class ProjectRemoval {
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -33,7 +35,7 @@ final class ProjectRemoval {
         this.pods = pods;
     }
 
-    /** Does what can be done now; gives what is left, for people: empty when nothing is. Comes again with every change. */
+    /** Takes the next step, and returns a message about what remains, or an empty string when done. */
     String nextStep(String project) {
         deleteAll(cache.fileSystems(), project);
         deleteAll(cache.machines(), project);
@@ -47,12 +49,12 @@ final class ProjectRemoval {
         if (!applications.isEmpty() || !left.isEmpty()) {
             left.stream()
                     .filter(ProjectRemoval::isPresent)
-                    .filter(ProjectRemoval::isNobodys)
+                    .filter(ProjectRemoval::hasNoOwner)
                     .forEach(pod -> ExactDeletion.delete(client, pod));
             return "terminating " + applications.size() + " applications and " + left.size() + " pods";
         }
         if (project.equals(SystemNames.DEFAULT_PROJECT)) {
-            return removeWalls(project);
+            return removeProjectObjects(project);
         }
         Namespace namespace = cache.namespaces().getIndexer().getByKey(project);
         if (namespace == null) {
@@ -64,30 +66,30 @@ final class ProjectRemoval {
         return "removing the namespace";
     }
 
-    /** Gives those that are not gone yet. */
+    /** Returns the objects that still exist. */
     private <T extends HasMetadata> List<T> deleteAll(SharedIndexInformer<T> informer, String project) {
         List<T> all = ConsistentIndex.read(informer.getIndexer(), Cache.NAMESPACE_INDEX, project);
         all.stream().filter(ProjectRemoval::isPresent).forEach(each -> ExactDeletion.delete(client, each));
         return all;
     }
 
-    /** A pod of any other owner would stay, or be made again: it ends with that owner, when the namespace goes. */
+    /** Pods of other owners would stay or be recreated, so they go with the namespace. */
     private static boolean endsBeforeTheNamespace(Pod pod) {
         return pod.getMetadata().getOwnerReferences().stream()
                 .allMatch(owner -> ApiGroup.API_VERSION.equals(owner.getApiVersion()));
     }
 
-    /** The namespace {@code default} cannot be deleted, so only what was put there goes. */
-    private String removeWalls(String project) {
+    /** The namespace {@code default} cannot be deleted, so only the project's objects are removed. */
+    private String removeProjectObjects(String project) {
         String key = new ObjectKey(project, ProjectObjects.NAME).toString();
         remove(cache.policies(), key);
         remove(cache.quotas(), key);
         remove(cache.roleBindings(), key);
-        client.resource(bare(project)).patch(ProjectWalls.APPLY);
+        client.resource(bare(project)).patch(ProjectObjectWriter.APPLY);
         return "";
     }
 
-    /** Who applies a namespace without labels lets go of those that he applied before. */
+    /** Applying a namespace without labels removes those that this field manager set. */
     private static Namespace bare(String name) {
         return new NamespaceBuilder()
                 .withNewMetadata()
@@ -103,15 +105,15 @@ final class ProjectRemoval {
         }
     }
 
-    /** In the namespace {@code default} of a cluster may be pods of somebody else. */
+    /** The namespace {@code default} may hold pods that do not belong to the zone. */
     private static boolean isOf(String project, Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return !project.equals(SystemNames.DEFAULT_PROJECT)
                 || (labels != null && project.equals(labels.get(Labels.PROJECT)));
     }
 
-    /** Pods of applications and runs end with these, in the order in which they should. */
-    private static boolean isNobodys(Pod pod) {
+    /** Pods of applications and runs are deleted with their owners. */
+    private static boolean hasNoOwner(Pod pod) {
         return pod.getMetadata().getOwnerReferences().isEmpty();
     }
 

@@ -14,14 +14,14 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Which change makes which project worth a look. */
+/** Queues the projects that a change affects. */
 public final class ProjectTriggers {
-    /** Pods change often and only matter for the usage: several changes are looked at together. */
+    /** Batches frequent changes that affect only the usage. */
     static final Duration USAGE_DELAY = Duration.ofSeconds(1);
 
     private ProjectTriggers() {}
 
-    /** From now on changes reach the queue; everything that is there already is added. */
+    /** Registers the event handlers, which also queues all existing projects. */
     public static void register(ZoneCache cache, WorkQueue<String> queue) {
         Consumer<String> soon = name -> queue.addAfter(name, USAGE_DELAY);
         onAny(cache.projects(), project -> queue.add(project.getMetadata().getName()));
@@ -32,7 +32,7 @@ public final class ProjectTriggers {
         onAny(
                 cache.applications(),
                 application -> soon.accept(application.getMetadata().getNamespace()));
-        // who may connect does not wait
+        // Changes to network rules are not delayed.
         cache.applications()
                 .addEventHandler(ChangeHandler.comparing(
                         (before, after) -> {
@@ -45,7 +45,7 @@ public final class ProjectTriggers {
         onAny(cache.pods(), pod -> soon.accept(pod.getMetadata().getNamespace()));
     }
 
-    /** What an application says of its connections, and whether it is heard: from when it has an id until it is deleted. */
+    /** Returns the fields that determine an application's NetworkPolicy. */
     private static List<Object> rules(@Nullable Application application) {
         return application == null || application.getSpec() == null
                 ? List.of()

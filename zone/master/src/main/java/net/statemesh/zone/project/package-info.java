@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Shell: gives every project its namespace, walls, quota and rights, and empties it before it goes. */
+/** Gives each project its namespace, network policies, quota and permissions, and empties it on deletion. */
 @NullMarked
 package net.statemesh.zone.project;
 

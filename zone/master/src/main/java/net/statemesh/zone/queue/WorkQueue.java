@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import net.statemesh.daemon.Backoff;
 
 /**
- * Keys that need a look. A key waits at most once however often it is added, is never handed to two workers at a time, and comes again
- * when it was added while a worker had it. Bounded by the number of keys, which are names of objects.
+ * A thread-safe queue of keys to reconcile. A key is queued at most once and is never given to two workers at a time. A
+ * key that is added during its processing is queued again afterwards.
  */
 public final class WorkQueue<K> {
     static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(30));
@@ -44,17 +44,17 @@ public final class WorkQueue<K> {
         this.nanoTime = nanoTime;
     }
 
-    /** As soon as a worker is free. */
+    /** Queues the key now, and cancels its pending delay. */
     public void add(K key) {
         locked(() -> enqueue(key));
     }
 
-    /** Not before the delay is over; the earliest of several wins. */
+    /** Queues the key after a delay. The earliest of several deadlines applies. */
     public void addAfter(K key, Duration delay) {
         locked(() -> schedule(key, nanoTime.getAsLong() + delay.toNanos()));
     }
 
-    /** After a pause that doubles with each failure in a row. */
+    /** Queues the key with exponential backoff. */
     public void addFailed(K key) {
         locked(() -> {
             int count = failures.merge(key, 1, Integer::sum);
@@ -62,12 +62,12 @@ public final class WorkQueue<K> {
         });
     }
 
-    /** The next failure is the first again. */
+    /** Resets the key's backoff. */
     public void forget(K key) {
         locked(() -> failures.remove(key));
     }
 
-    /** Waits for a key; empty when the queue was closed. Call {@link #done} when the work is over. */
+    /** Blocks for the next key, or returns empty once the queue is closed. Call {@link #done} after processing it. */
     public Optional<K> take() throws InterruptedException {
         lock.lockInterruptibly();
         try {

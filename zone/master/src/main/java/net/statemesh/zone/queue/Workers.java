@@ -11,16 +11,16 @@ import net.statemesh.zone.leader.NotLeadingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Virtual threads that work on the keys of a queue; a key whose work fails comes again later. */
+/** Virtual threads that process the keys of a queue, and retry failed keys with backoff. */
 public final class Workers<K> implements AutoCloseable {
-    /** Looks at one object and does what it needs. */
+    /** Reconciles one object. */
     @FunctionalInterface
     public interface Work<K> {
         void on(K key) throws InterruptedException;
     }
 
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final Set<Integer> SOMEBODY_WAS_FASTER = Set.of(404, 409);
+    private static final Set<Integer> CONFLICT_CODES = Set.of(404, 409);
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
     private final String name;
@@ -57,7 +57,7 @@ public final class Workers<K> implements AutoCloseable {
             work.on(key);
             queue.forget(key);
         } catch (KubernetesClientException e) {
-            retry(key, e, e instanceof NotLeadingException || SOMEBODY_WAS_FASTER.contains(e.getCode()));
+            retry(key, e, e instanceof NotLeadingException || CONFLICT_CODES.contains(e.getCode()));
         } catch (RuntimeException | Error e) {
             retry(key, e, false);
         } finally {
@@ -65,7 +65,7 @@ public final class Workers<K> implements AutoCloseable {
         }
     }
 
-    /** A conflict, or an object that is gone, only means that somebody else was faster, maybe another leader: look again. */
+    /** Requeues the key. Conflicts, missing objects and lost leadership are expected, and log no warning. */
     private void retry(K key, Throwable e, boolean expected) {
         if (!expected) {
             LOG.warn("{} key={} failed, will be tried again: {}", name, key, e.toString());
@@ -74,7 +74,7 @@ public final class Workers<K> implements AutoCloseable {
         queue.addFailed(key);
     }
 
-    /** Lets work in progress end; work that does not, for example on an answer that never comes, is interrupted. */
+    /** Waits for work in progress, and interrupts it after a grace period. */
     @Override
     public void close() {
         close(GRACE);
@@ -85,7 +85,7 @@ public final class Workers<K> implements AutoCloseable {
         try {
             for (Thread thread : threads) {
                 if (!thread.join(grace)) {
-                    LOG.warn("{} is interrupted: its work did not end within {}", thread.getName(), grace);
+                    LOG.warn("{} is interrupted: its work did not finish within {}", thread.getName(), grace);
                     thread.interrupt();
                     thread.join(grace);
                 }

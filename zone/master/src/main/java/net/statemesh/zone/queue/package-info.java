@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A queue of keys that need a look: each at most once, failures later and later. */
+/** A deduplicating work queue with backoff, and its workers. */
 @NullMarked
 package net.statemesh.zone.queue;
 

@@ -43,14 +43,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives every run its pod, says what becomes of it, and removes old ones. */
+/** Creates each run's pod, reports its status, and deletes old runs. */
 public final class RunController implements AutoCloseable {
     private static final int WORKERS = 2;
 
-    /** While it waits for something that time alone decides. */
-    private static final Duration LOOKS = Duration.ofSeconds(2);
+    /** The polling interval for unfinished runs, whose timeouts cause no watch event. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private static final Duration TIDIES = Duration.ofMinutes(1);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(RunController.class);
 
@@ -95,7 +95,7 @@ public final class RunController implements AutoCloseable {
         }
         Pod pod = own(run, cache.pods().getIndexer().getByKey(key.toString()));
         if (pod == null && !run.state().phase().isOver()) {
-            // neither a second pod nor a verdict may rest on watches that are behind
+            // A stale cache must cause neither a second pod nor a wrong failure.
             pod = own(
                     run,
                     client.pods()
@@ -112,7 +112,7 @@ public final class RunController implements AutoCloseable {
             report(run, status);
         }
         if (!status.phase().isOver()) {
-            queue.addAfter(key, LOOKS);
+            queue.addAfter(key, POLL_INTERVAL);
         }
     }
 
@@ -185,7 +185,7 @@ public final class RunController implements AutoCloseable {
         return plan.status();
     }
 
-    /** A failure goes into the history of its application; what ends well every minute would push all else out of it. */
+    /** Records a failure on the application. Successes go to the run, or they would flood the application's history. */
     private void report(Run run, RunStatus status) {
         Run changed = new Run();
         changed.setMetadata(run.getMetadata());
@@ -216,7 +216,7 @@ public final class RunController implements AutoCloseable {
     private Duration tidy() {
         RunRetention.surplus(cache.runs().getIndexer().list(), clock.instant())
                 .forEach(run -> ExactDeletion.delete(client, run));
-        return TIDIES;
+        return CLEANUP_INTERVAL;
     }
 
     @Override

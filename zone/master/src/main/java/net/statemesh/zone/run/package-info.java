@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Carries out what is planned for runs. */
+/** The run controller, which applies the run planner's decisions. */
 @NullMarked
 package net.statemesh.zone.run;
 

@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What would make a pod fit that fits nowhere now: the smallest change of each kind that was seen. */
+/** Suggests the smallest changes that would make an unschedulable pod fit. */
 final class Advice {
     static final int MAX_SENTENCES = 5;
-    /** Refused nodes that are tried without their one refusal. */
+    /** The maximum number of nodes that are rechecked without their only refusal. */
     private static final int MAX_TRIED = 256;
 
     private static final String NOT = "not ";
@@ -60,7 +60,7 @@ final class Advice {
         if (tally.alone() > 0 && tally.nodes() < ledger.size()) {
             switch (tally.filter()) {
                 case "Spread" -> sentences.add("needs capacity in a domain with fewer replicas, or a larger maxSkew");
-                case "Near" -> sentences.add(tally.alone() + " with room " + tally.reason());
+                case "Near" -> sentences.add(tally.alone() + " with enough capacity " + tally.reason());
                 case "Apart" -> sentences.add("needs capacity on a node that is not " + tally.reason());
                 default -> {}
             }

@@ -11,14 +11,17 @@ import java.util.TreeMap;
 import net.statemesh.api.application.Domain;
 import org.jspecify.annotations.Nullable;
 
-/** How many replicas each application has in each domain, and which domains repel it; a change costs the same however large the zone is. */
+/**
+ * Counts each application's replicas and anti-affinity rules per topology domain. An update's cost is independent of
+ * the zone's size.
+ */
 final class ApplicationIndex {
-    /** Selections whose counts are kept up to date; the one that was not asked for longest gives way, and is counted again when it is. */
+    /** The size of the LRU cache of selections. An evicted one is recounted on its next use. */
     private static final int MAX_SELECTIONS = 128;
 
     private record Located(PlacedPod pod, NodeFacts node) {}
 
-    /** Counts by value of each kind of domain. */
+    /** Counts by kind and value of the domain. */
     private static final class Counts {
         private final Map<Domain, Map<String, Integer>> byDomain = new EnumMap<>(Domain.class);
 
@@ -46,7 +49,7 @@ final class ApplicationIndex {
     private final Map<String, Integer> staying = new HashMap<>();
     private final Map<String, Located> pods = new HashMap<>();
     private final LinkedHashMap<Selection, Counts> selected = new LinkedHashMap<>();
-    /** Of the names in {@link #repelled}, those that are no application's. */
+    /** The selections among the keys of {@link #repelled}. */
     private final Map<String, Selection> repelledSelections = new HashMap<>();
 
     void add(PlacedPod pod, NodeFacts node) {
@@ -54,25 +57,25 @@ final class ApplicationIndex {
         change(pod, node, 1);
     }
 
-    /** With the facts that the node had when the pod was added. */
+    /** Needs the node facts with which the pod was added. */
     void remove(PlacedPod pod, NodeFacts node) {
         pods.remove(pod.uid());
         change(pod, node, -1);
     }
 
-    /** Replicas of the application by value of the domain; the map changes with the ledger. */
+    /** Returns a live map of the application's replicas by domain value. */
     Map<String, Integer> replicas(String application, Domain domain) {
         Counts counts = replicas.get(application);
         return counts == null ? Map.of() : counts.values(domain);
     }
 
-    /** Pods that keep the application away, by value of the domain. */
+    /** Returns the number of pods with anti-affinity to the application, by domain value. */
     Map<String, Integer> repelling(String application, Domain domain) {
         Counts counts = repelled.get(application);
         return counts == null ? Map.of() : counts.values(domain);
     }
 
-    /** The pods that a selection has, by value of the domain; the map changes with the ledger. */
+    /** Returns a live map of the selected pods by domain value. */
     Map<String, Integer> selected(Selection selection, Domain domain) {
         Counts counts = selected.get(selection);
         if (counts == null) {
@@ -88,7 +91,7 @@ final class ApplicationIndex {
         return counts.values(domain);
     }
 
-    /** The names under which pods keep this one away: that of its application, and those of selections that have it. */
+    /** Returns the application and selection names through which other pods' anti-affinity matches this pod. */
     List<String> repelledAs(PodRequest pod) {
         List<String> names = new ArrayList<>();
         if (repelled.containsKey(pod.application())) {
@@ -102,12 +105,12 @@ final class ApplicationIndex {
         return names;
     }
 
-    /** Replicas of the application that have a node and were not told to end. */
+    /** Returns the number of placed replicas that are not terminating. */
     int staying(String application) {
         return staying.getOrDefault(application, 0);
     }
 
-    /** The same text for the same state. */
+    /** Returns a canonical text of the state. */
     String fingerprint() {
         return text(replicas) + text(repelled) + new TreeMap<>(staying);
     }

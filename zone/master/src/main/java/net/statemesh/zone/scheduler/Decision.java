@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a pod goes, and why.
+ * The result of scheduling a pod, with its explanation.
  *
- * @param node the chosen one; empty when none fits
- * @param nodes how many the zone has
- * @param looked those that something was found out about: all of them when none fits
- * @param fitting those that would do, of those looked at
- * @param tallies every reason against a node, that of most nodes first
- * @param verdicts at most {@value #MAX_VERDICTS}: the chosen one first; of a larger zone the {@value #MAX_BEST} best, or refused ones
- * @param advice what would make it fit, when nothing does
- * @param preemption who would make room, when nothing fits
+ * @param node the chosen node, or empty if none fits
+ * @param nodes the zone's size
+ * @param looked the nodes examined, which are all if none fits
+ * @param fitting the examined nodes that fit
+ * @param tallies the refusal reasons, most common first
+ * @param verdicts at most {@value #MAX_VERDICTS}, the chosen node first; in a larger zone, the {@value #MAX_BEST}
+ *     best or else refused ones
+ * @param advice what would make an unschedulable pod fit
+ * @param preemption the planned preemption, if no node fits
  */
 public record Decision(
         Optional<String> node,
@@ -26,18 +27,18 @@ public record Decision(
         List<Verdict> verdicts,
         List<String> advice,
         Optional<Preemption> preemption) {
-    /** Nodes that a decision tells about one by one. */
+    /** The maximum number of nodes listed individually. */
     public static final int MAX_VERDICTS = 20;
-    /** Of a larger zone, the nodes that would do: every pod keeps its decision, so it must stay small. */
+    /** The fitting nodes listed in a larger zone. Every pod stores its decision, so it must be small. */
     static final int MAX_BEST = 5;
 
-    /** About a pod that was not looked for a place for. */
+    /** The decision for a pod for which no search ran. */
     static final Decision NONE =
             new Decision(Optional.empty(), 0, 0, 0, List.of(), List.of(), List.of(), Optional.empty());
 
     private static final int MAX_REASONS = 8;
 
-    /** One sentence: {@code 0 of 3 nodes fit: 3 lack 500m CPU (largest free 200m on node-1)}. */
+    /** Returns one sentence, such as {@code 0 of 3 nodes fit: 3 lack 500m CPU (largest free 200m on node-1)}. */
     public String summary() {
         List<String> reasons = new ArrayList<>();
         for (Tally tally : tallies.subList(0, Math.min(tallies.size(), MAX_REASONS))) {
@@ -52,15 +53,15 @@ public record Decision(
         return found + rest + chosen + (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons));
     }
 
-    /** The summary and what would help: {@code …; needs 300m CPU more on node-1}. */
+    /** Returns the summary with advice, such as {@code …; needs 300m CPU more on node-1}. */
     public String explanation() {
         List<String> sentences = new ArrayList<>();
         sentences.add(summary());
         sentences.addAll(advice);
         preemption.ifPresent(plan -> sentences.add(
                 plan.victims().isEmpty()
-                        ? "replicas that are ending on " + plan.node() + " make room"
-                        : plan.victims().size() + " less important on " + plan.node() + " are ended to make room"));
+                        ? "terminating replicas on " + plan.node() + " will free capacity"
+                        : plan.victims().size() + " of lower priority on " + plan.node() + " will be preempted"));
         return String.join("; ", sentences);
     }
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import net.statemesh.api.project.Profile;
 
 /**
- * What a pod asks of a node whatever runs there. Pods with equal demands can use the same nodes.
+ * A pod's constraints that do not depend on other pods. Pods with equal demands are eligible for the same nodes.
  *
- * @param project namespace of the pod; empty when no node is kept for that project
- * @param terms required node affinity: one of these must match; none: every node does
- * @param unknown rules of the pod that this scheduler cannot keep, for people
+ * @param project the pod's namespace, or empty if no node is reserved for that project
+ * @param terms the required node affinity; one must match unless there are none
+ * @param unknown descriptions of the pod's unsupported rules
  * @param userNamespace whether the pod has {@code hostUsers: false}
  */
 record Demands(

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import net.statemesh.api.application.Domain;
 import org.jspecify.annotations.Nullable;
 
-/** Which nodes pods with the same demands can use at all, whatever runs there. A changed node is judged anew, the others are not. */
+/** Caches which nodes pass the node filters for one set of demands. Only a changed node is evaluated again. */
 final class Eligibility {
     private static final List<Refusal> ELIGIBLE = List.of();
 
@@ -36,7 +36,7 @@ final class Eligibility {
         nodes.forEach(this::put);
     }
 
-    /** A new or changed node. */
+    /** Evaluates a new or changed node. */
     void put(NodeState node) {
         remove(node);
         if (node.slot() >= bySlot.length) {
@@ -72,7 +72,7 @@ final class Eligibility {
         return group != null && group.refusals.isEmpty();
     }
 
-    /** Why not this node; empty when it is eligible. */
+    /** Returns an empty list for an eligible node. */
     List<Refusal> refusals(NodeState node) {
         Group group = bySlot[node.slot()];
         return group == null ? ELIGIBLE : group.refusals;
@@ -83,17 +83,16 @@ final class Eligibility {
         return group == null ? 0 : group.nodes;
     }
 
-    /** Slots of the eligible nodes when they are few. */
     int[] eligibleSlots() {
         return judged.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** Eligible nodes by value of the domain. */
+    /** Counts the eligible nodes by domain value. */
     Map<String, Integer> domains(Domain kind) {
         return domains.getOrDefault(kind, Map.of());
     }
 
-    /** Every reason with the number of nodes it keeps the pod off. */
+    /** Counts the rejected nodes by reason. */
     List<Tally> tallies() {
         Map<Refusal, int[]> counts = new HashMap<>();
         for (Group group : groups.values()) {
@@ -109,7 +108,7 @@ final class Eligibility {
         return tallies;
     }
 
-    /** The same text for the same nodes. */
+    /** Returns a canonical text of the state. */
     String fingerprint() {
         Map<String, Integer> sorted = new TreeMap<>();
         groups.values().forEach(group -> sorted.put(group.refusals.toString(), group.nodes));

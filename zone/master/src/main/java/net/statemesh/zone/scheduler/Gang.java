@@ -2,9 +2,8 @@
 package net.statemesh.zone.scheduler;
 
 /**
- * Pods that get a node together or not at all.
+ * A group of pods that are scheduled all together or not at all.
  *
- * @param size how many
- * @param timeoutMillis after which a gang without nodes is reported
+ * @param timeoutMillis the wait after which an unscheduled gang is reported
  */
 public record Gang(int size, long timeoutMillis) {}

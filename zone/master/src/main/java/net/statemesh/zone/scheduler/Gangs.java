@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Members of gangs that have no node, by application. */
+/** The unscheduled members of gangs, by application. */
 final class Gangs {
     private final Map<String, NavigableMap<String, Waiting>> members = new HashMap<>();
 
@@ -29,13 +29,13 @@ final class Gangs {
         }
     }
 
-    /** By name; those of the same application. */
+    /** Returns the members of the pod's gang, sorted by name. */
     List<Waiting> with(PodRequest pod) {
         return new ArrayList<>(
                 members.getOrDefault(pod.application(), new TreeMap<>()).values());
     }
 
-    /** What the newest members want: the application may have been scaled since the first ones were made. */
+    /** Returns the members' largest size and timeout, which differ if the application was scaled. */
     static Gang rules(List<Waiting> members) {
         int size = 1;
         long timeoutMillis = 1;

@@ -5,14 +5,14 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
-/** May this project use this node? */
+/** The filters that decide whether a project may use a node. */
 final class IsolationFilters {
     private IsolationFilters() {}
 
-    /** A node that is kept for one project takes no other's pods. */
+    /** A node that is reserved for a project takes only that project's pods. */
     static @Nullable String project(Demands pod, NodeFacts node) {
         String owner = node.labels().get(Labels.NODE_PROJECT);
-        return owner == null || owner.equals(pod.project()) ? null : "kept for another project";
+        return owner == null || owner.equals(pod.project()) ? null : "reserved for another project";
     }
 
     /** A node that does not enforce network policies serves one project. */
@@ -26,7 +26,7 @@ final class IsolationFilters {
         return !pod.userNamespace() || node.userNamespaces() ? null : "without user namespaces";
     }
 
-    /** A node without the label offers {@link Profile#CLOUD}; a project's own nodes serve it whatever they offer. */
+    /** An unlabelled node offers {@link Profile#CLOUD}. A project's own nodes match any profile. */
     static @Nullable String profile(Demands pod, NodeFacts node) {
         boolean own = pod.project().equals(node.labels().get(Labels.NODE_PROJECT));
         String offered = node.labels().getOrDefault(Labels.NODE_PROFILE, Profile.CLOUD.name());

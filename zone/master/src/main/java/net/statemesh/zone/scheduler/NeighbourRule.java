@@ -5,11 +5,11 @@ import net.statemesh.api.application.Domain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod goes where replicas of an application are, or where they are not.
+ * A pod affinity or anti-affinity rule.
  *
- * @param application {@code project/name}
- * @param selection the pods that count in place of an application's replicas; then {@code application} is its name
- * @param required whether the pod waits rather than break the rule
+ * @param application the target as {@code project/name}, or the selection's name
+ * @param selection the target pods, if they are not an application's replicas
+ * @param required whether the rule is a filter rather than a preference
  */
 record NeighbourRule(
         String application,
@@ -20,12 +20,11 @@ record NeighbourRule(
         this(application, within, required, null);
     }
 
-    /** Whether the pod is itself one of those that the rule is about. */
+    /** Returns whether the rule's target includes the pod itself. */
     boolean isAbout(PodRequest pod) {
         return selection == null ? application.equals(pod.application()) : selection.has(pod.key(), pod.labels());
     }
 
-    /** Name without the project, for people. */
     String shortName() {
         return application.substring(application.indexOf('/') + 1);
     }

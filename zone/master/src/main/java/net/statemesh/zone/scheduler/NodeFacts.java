@@ -23,13 +23,13 @@ import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is true of a node whatever runs there.
+ * The properties of a node that do not depend on its pods.
  *
- * @param pressures what the node is short of, for people: {@code memory}, {@code disk}, {@code process ids}
- * @param cordonedBy who cordoned it, for people; empty when nobody is known
- * @param soleProject the only project that the node serves because it does not enforce network policies; empty when there is no such limit
- * @param discount how far the node's prices are below the zone's cap, from 0 to 1
- * @param userNamespaces whether its default runtime can give a pod a user namespace
+ * @param pressures the scarce resources: {@code memory}, {@code disk} or {@code process ids}
+ * @param cordonedBy who cordoned it, or empty if unknown
+ * @param soleProject the only project that a node without policy enforcement serves, or empty
+ * @param discount how far its prices are below the zone's cap, from 0 to 1
+ * @param userNamespaces whether its default runtime supports user namespaces
  */
 public record NodeFacts(
         String name,
@@ -45,11 +45,10 @@ public record NodeFacts(
         String soleProject,
         double discount,
         boolean userNamespaces) {
-    /** Conditions of a node that ask for no more pods, and what they mean. */
+    /** The pressure conditions and their display names. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
 
-    /** A node that charges the zone's cap. */
     public NodeFacts(
             String name,
             Map<String, String> labels,
@@ -78,7 +77,6 @@ public record NodeFacts(
                 false);
     }
 
-    /** A node that may run the pods of several projects. */
     public NodeFacts(
             String name,
             Map<String, String> labels,
@@ -93,7 +91,6 @@ public record NodeFacts(
         this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, seat, "");
     }
 
-    /** In a zone without elections. */
     public NodeFacts(
             String name,
             Map<String, String> labels,
@@ -107,7 +104,7 @@ public record NodeFacts(
         this(name, labels, ready, pressures, cordoned, cordonedBy, taints, allocatable, images, Seat.WITHOUT_ELECTIONS);
     }
 
-    /** Of a node that was not seen, or no more. */
+    /** Returns the facts of a node that is not in the API. */
     static NodeFacts unknown(String name) {
         return new NodeFacts(name, Map.of(), false, Set.of(), false, "", List.of(), Resources.NONE, Set.of());
     }
@@ -141,7 +138,7 @@ public record NodeFacts(
                 hasUserNamespaces(status));
     }
 
-    /** The node's domain of this kind; null when the node does not say. */
+    /** Returns the node's value for this domain, or null if it lacks the label. */
     @Nullable
     String domain(Domain kind) {
         return kind == Domain.NODE ? name : labels.get(kind.label());

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question to a node whose answer does not depend on what runs there, so that it is asked once for all pods with the same demands.
- * Filters know nothing of each other: their order means nothing.
+ * A filter that does not depend on a node's pods, so it runs once for all pods with the same demands. Filters are
+ * independent of each other.
  */
 record NodeFilter(String name, Check check) {
-    /** Gives why not, as {@link Refusal#reason}; null: the node will do. */
+    /** Returns a {@link Refusal#reason}, or null if the node passes. */
     interface Check {
         @Nullable
         String refuse(Demands pod, NodeFacts node);
@@ -17,7 +17,6 @@ record NodeFilter(String name, Check check) {
 
     static final String PROFILE = "Profile";
 
-    /** Every such filter of the zone. */
     static final List<NodeFilter> ALL = List.of(
             new NodeFilter("NodeReady", NodeFilters::ready),
             new NodeFilter("Elected", NodeFilters::elected),

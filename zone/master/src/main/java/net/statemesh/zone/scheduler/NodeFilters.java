@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import net.statemesh.api.node.Seat;
 import org.jspecify.annotations.Nullable;
 
-/** Is the node there, and does it take pods at all? */
+/** The filters that decide whether a node accepts pods at all. */
 final class NodeFilters {
     private static final Set<String> KEEP_OFF = Set.of("NoSchedule", "NoExecute");
 
-    /** What Kubernetes puts on a cordoned node; the pods of DaemonSets tolerate it. */
+    /** Kubernetes' taint for a cordoned node, which DaemonSet pods tolerate. */
     private static final Taint CORDON = new Taint("NoSchedule", "node.kubernetes.io/unschedulable", null, null);
 
     private NodeFilters() {}
@@ -49,7 +49,7 @@ final class NodeFilters {
         return null;
     }
 
-    /** Whether a taint is against a pod that is there already. */
+    /** Returns whether an untolerated NoExecute taint evicts the pod. */
     static boolean expels(Demands pod, NodeFacts node) {
         return node.taints().stream()
                 .anyMatch(taint -> "NoExecute".equals(taint.getEffect()) && !isTolerated(pod, taint));
@@ -59,7 +59,7 @@ final class NodeFilters {
         return pod.tolerations().stream().anyMatch(toleration -> tolerates(toleration, taint));
     }
 
-    /** Kubernetes API, core/v1 Toleration: an empty key with Exists matches all, an empty effect every effect. */
+    /** As in Kubernetes, an empty key with Exists matches all keys, and an empty effect all effects. */
     private static boolean tolerates(Toleration toleration, Taint taint) {
         boolean effect =
                 isEmpty(toleration.getEffect()) || toleration.getEffect().equals(taint.getEffect());

@@ -21,12 +21,12 @@ import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node has reserved, kept up to date pod by pod. A pod counts from the decision on ({@link #assume}), so that two pods never
- * get the same room, until it is gone or has ended. Every change costs the same however large the zone is, but that of a node, which is
- * judged anew for each known set of demands. Not safe for use by several threads.
+ * Tracks the reserved capacity of each node incrementally. A pod counts from its scheduling decision ({@link #assume})
+ * until it is gone or finished, so capacity is never given out twice. No update scans the zone, but a changed node is
+ * evaluated for each cached set of demands. Not thread-safe.
  */
 public final class NodeLedger {
-    /** Sets of demands whose eligible nodes are remembered; the one that was not used for longest gives way. */
+    /** The size of the LRU cache of eligible nodes by demands. */
     static final int MAX_DEMANDS = 256;
 
     private final Map<String, NodeState> states = new HashMap<>();
@@ -50,7 +50,7 @@ public final class NodeLedger {
         }
     };
 
-    /** Gives whether something changed that can matter to a pod. */
+    /** Returns whether the node's facts changed. */
     public boolean putNode(Node node) {
         return put(NodeFacts.of(node));
     }
@@ -79,7 +79,7 @@ public final class NodeLedger {
         forgetIfUnused(state);
     }
 
-    /** Takes over what the API server says of a pod. Gives the node on which this made room. */
+    /** Applies a pod's state from the API server, and returns the node on which capacity may have been freed. */
     public Optional<String> putPod(Pod pod) {
         String uid = pod.getMetadata().getUid();
         if (StatusConditions.isFinished(pod)) {
@@ -100,12 +100,12 @@ public final class NodeLedger {
         return freed;
     }
 
-    /** Counts a pod on a node before the API server confirms it. */
+    /** Reserves the pod's capacity before the API server confirms the binding. */
     public void assume(PodRequest pod, String node) {
         var _ = put(PlacedPod.of(pod, node));
     }
 
-    /** Gives the node on which the pod had reserved something. */
+    /** Returns the node on which capacity was freed. */
     public Optional<String> removePod(String uid) {
         evicting.remove(uid);
         withdraw(uid);
@@ -113,12 +113,12 @@ public final class NodeLedger {
         return pod == null ? Optional.empty() : take(pod);
     }
 
-    /** Whether the pod has a node, or was given one a moment ago. */
+    /** Returns whether the pod is bound or assumed. */
     public boolean isPlaced(String uid) {
         return placed.containsKey(uid);
     }
 
-    /** Promises room on a node where others are ending for it. */
+    /** Reserves for a preemptor the capacity that its victims will free. */
     public void nominate(PodRequest pod, String node) {
         withdraw(pod.uid());
         PlacedPod promised = PlacedPod.of(pod, node);
@@ -126,12 +126,11 @@ public final class NodeLedger {
         state(node).nominate(promised);
     }
 
-    /** The node that was promised to this pod. */
     public Optional<String> nomination(String uid) {
         return Optional.ofNullable(nominations.get(uid)).map(PlacedPod::node);
     }
 
-    /** Takes down that a pod was told to end, or that this failed. */
+    /** Marks a victim as terminating, or reverts that if {@code told} is false. */
     public void evict(String uid, boolean told) {
         PlacedPod pod = placed.get(uid);
         if (pod == null) {
@@ -145,7 +144,7 @@ public final class NodeLedger {
         }
     }
 
-    /** How many replicas an application should keep whatever happens; 0 forgets it. */
+    /** Sets the replicas that preemption should leave an application. 0 removes the minimum. */
     public void floor(String application, int replicas) {
         if (replicas == 0) {
             floors.remove(application);
@@ -154,12 +153,12 @@ public final class NodeLedger {
         }
     }
 
-    /** Number of nodes that the API server has. */
+    /** Returns the number of known nodes. */
     public int size() {
         return order.size();
     }
 
-    /** Replicas of an application that have a node and were not told to end. */
+    /** Returns the number of placed replicas that are not terminating. */
     public int staying(String application) {
         return applications.staying(application);
     }
@@ -176,7 +175,7 @@ public final class NodeLedger {
         return order;
     }
 
-    /** Every node, by name. */
+    /** Returns all nodes, sorted by name. */
     Collection<NodeState> nodes() {
         return Collections.unmodifiableCollection(nodes.values());
     }
@@ -185,18 +184,18 @@ public final class NodeLedger {
         return Optional.ofNullable(nodes.get(name));
     }
 
-    /** Whether somebody less important than this has room to give. */
+    /** Returns whether any placed pod has a lower priority. */
     boolean hasLowerThan(int priority) {
         return !priorities.isEmpty() && priorities.firstKey() < priority;
     }
 
-    /** Which nodes a pod can use at all; found once for equal demands. */
+    /** Returns the cached eligible nodes for these demands. */
     Eligibility eligible(Demands demands) {
         Demands key = ownNodes.containsKey(demands.project()) ? demands : demands.ofNoProject();
         return eligibilities.computeIfAbsent(key, each -> new Eligibility(each, nodes(), bySlot.size()));
     }
 
-    /** The eligible nodes, the best for the policy first. */
+    /** Returns the eligible nodes, best first. */
     List<NodeState> few(Eligibility eligible, Policy policy) {
         List<NodeState> found = new ArrayList<>();
         for (int slot : eligible.eligibleSlots()) {
@@ -209,7 +208,7 @@ public final class NodeLedger {
         return found;
     }
 
-    /** The same text for the same state, however it came about. */
+    /** Returns a canonical text of the state, independent of its history. */
     String fingerprint() {
         StringBuilder text = new StringBuilder();
         for (NodeState node : nodes()) {
@@ -275,7 +274,7 @@ public final class NodeLedger {
         return node;
     }
 
-    /** A node out of everything that its facts put it in. */
+    /** Removes a node from all indexes that depend on its facts. */
     private void takeOut(NodeState node) {
         node.pods().forEach(pod -> applications.remove(pod, node.facts()));
         if (node.known()) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A node and what runs there. Only the ledger changes it. */
+/** A node with its pods and free capacity. Only the ledger modifies it. */
 final class NodeState {
     private final int slot;
     private NodeFacts facts;
@@ -17,7 +17,7 @@ final class NodeState {
     private final Map<String, Integer> replicas = new HashMap<>();
     private final TreeMap<String, PlacedPod> nominated = new TreeMap<>();
 
-    /** @param slot a small number that no other node has */
+    /** Creates the state. {@code slot} is a small unique array index. */
     NodeState(String name, int slot) {
         this.slot = slot;
         this.facts = NodeFacts.unknown(name);
@@ -36,7 +36,7 @@ final class NodeState {
         return facts;
     }
 
-    /** Whether the API server has such a node; pods can be seen before it and after it. */
+    /** Returns whether the Node exists. Its pods can be seen before and after that. */
     boolean known() {
         return known;
     }
@@ -85,7 +85,7 @@ final class NodeState {
         return free;
     }
 
-    /** What this pod may use: others that were promised room here come first unless they are less important. */
+    /** Returns the free capacity minus the nominations of other pods with at least this priority. */
     Resources freeFor(PodRequest pod) {
         if (nominated.isEmpty()) {
             return free;
@@ -99,7 +99,6 @@ final class NodeState {
         return left;
     }
 
-    /** Whether somebody here is less important than this. */
     boolean hasLowerThan(int priority) {
         for (PlacedPod pod : pods.values()) {
             if (pod.priority() < priority) {
@@ -109,7 +108,7 @@ final class NodeState {
         return false;
     }
 
-    /** Those that are ending serve nobody any more, and do not count. */
+    /** Excludes terminating replicas. */
     int replicasOf(String application) {
         return replicas.getOrDefault(application, 0);
     }
@@ -118,7 +117,7 @@ final class NodeState {
         return Collections.unmodifiableMap(replicas);
     }
 
-    /** By uid. */
+    /** Returns the pods, sorted by UID. */
     Collection<PlacedPod> pods() {
         return Collections.unmodifiableCollection(pods.values());
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A pod that takes room on a node.
+ * A pod that reserves capacity on a node.
  *
  * @param key {@code namespace/name}
- * @param ending whether it was told to end and makes room soon
- * @param apart applications whose replicas must not come near it
+ * @param ending whether it is terminating
+ * @param apart its required anti-affinity rules
  */
 public record PlacedPod(
         String uid,
@@ -22,7 +22,6 @@ public record PlacedPod(
         boolean ending,
         List<NeighbourRule> apart,
         Map<String, String> labels) {
-    /** Without labels. */
     public PlacedPod(
             String uid,
             String key,
@@ -35,7 +34,6 @@ public record PlacedPod(
         this(uid, key, node, application, resources, priority, ending, apart, Map.of());
     }
 
-    /** Of a pod that has a node. */
     static PlacedPod of(Pod pod) {
         return new PlacedPod(
                 pod.getMetadata().getUid(),
@@ -49,7 +47,6 @@ public record PlacedPod(
                 PodRequest.labels(pod));
     }
 
-    /** As it will be once it has the node. */
     static PlacedPod of(PodRequest pod, String node) {
         return new PlacedPod(
                 pod.uid(),

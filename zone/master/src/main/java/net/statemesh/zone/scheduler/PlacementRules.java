@@ -21,8 +21,8 @@ import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads affinity and spread from a pod's spec (Kubernetes API, core/v1): between applications or pods of one namespace, over the domains of
- * {@link Domain}. A required rule of another kind cannot be kept, so the pod is not placed and told so; a preferred one is passed over.
+ * Parses a pod's affinity and topology spread. It supports rules within one namespace and over a {@link Domain}. Any
+ * other required rule makes the pod unschedulable, and any other preferred rule is ignored.
  */
 final class PlacementRules {
     private final Pod pod;
@@ -127,7 +127,7 @@ final class PlacementRules {
                                 .map(selection -> new NeighbourRule(selection.name(), domain, required, selection))));
     }
 
-    /** @param same labels in which the selected pods must be like this one, and {@code other} those in which they must not */
+    /** Builds a selection. {@code same} is matchLabelKeys, and {@code other} is mismatchLabelKeys. */
     private Optional<Selection> selection(@Nullable LabelSelector selector, List<String> same, List<String> other) {
         return Optional.ofNullable(selector)
                 .map(given -> new Selection(

@@ -18,12 +18,12 @@ import net.statemesh.zone.plan.workload.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod asks of a node and of what is around it.
+ * A pending pod's resources and placement rules.
  *
  * @param key {@code namespace/name}
- * @param application {@code namespace/name} of what the pod is a replica of
- * @param priority larger goes first
- * @param copiesOn for each copy of each of its volumes, the node
+ * @param application {@code namespace/name} of its application or controller
+ * @param priority higher values go first
+ * @param copiesOn the node of each replica of its volumes
  */
 public record PodRequest(
         String uid,
@@ -42,7 +42,6 @@ public record PodRequest(
         Map<String, String> labels) {
     private static final long MILLIS_PER_SECOND = 1000;
 
-    /** Without labels. */
     public PodRequest(
             String uid,
             String key,
@@ -74,7 +73,6 @@ public record PodRequest(
                 Map.of());
     }
 
-    /** Without volumes. */
     public PodRequest(
             String uid,
             String key,
@@ -114,7 +112,6 @@ public record PodRequest(
                 labels(pod));
     }
 
-    /** What the pod reserves on its node. */
     static Resources reserved(Pod pod) {
         return new Resources(
                 Allowance.cpuMillis(pod),
@@ -123,7 +120,7 @@ public record PodRequest(
                 WholeNumber.of(annotations(pod).get(Annotations.GPUS)));
     }
 
-    /** The same text for all replicas of an application, and for all pods of one controller. */
+    /** Returns the key shared by all pods of one application or controller. */
     static String application(Pod pod) {
         String application = labels(pod).get(Labels.APPLICATION);
         return pod.getMetadata().getNamespace() + "/"
@@ -134,7 +131,7 @@ public record PodRequest(
                                 .orElse(pod.getMetadata().getName()));
     }
 
-    /** By the pod's label, else as the API server resolved its priority class; no higher than its project may have. */
+    /** Returns the priority from the pod's label or else its spec, capped at its project's highest priority. */
     public static int priority(Pod pod) {
         int own = Priority.ofLabel(labels(pod).getOrDefault(Labels.PRIORITY, ""))
                 .map(Priority::value)

@@ -3,14 +3,13 @@ package net.statemesh.zone.scheduler;
 
 import net.statemesh.api.project.Profile;
 
-/** Which node is the better one when several have room. */
+/** How to choose among nodes that fit. */
 public enum Policy {
-    /** The emptiest: whatever fails takes few along, and each has room to breathe. */
+    /** Prefers the emptiest node, which limits the impact of a failure and leaves headroom. */
     SPREADING,
-    /** The fullest that still has room: large demands find whole nodes free. */
+    /** Prefers the fullest node, which keeps whole nodes free for large pods. */
     PACKING;
 
-    /** Machines for computing are filled one by one, all others evenly. */
     public static Policy of(Profile profile) {
         return switch (profile) {
             case HPC, GPU -> PACKING;

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who makes room for a more important pod, and where.
+ * A plan to free capacity on a node for a pod with a higher priority.
  *
- * @param victims replicas to end, by key; none when those that make room are ending already
- * @param belowFloor replicas that applications will have less than they should keep
+ * @param victims the pods to delete, sorted by key; empty if terminating pods free enough
+ * @param belowFloor how many victims take their application below its minimum
  */
 public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
-    /** Nodes that are weighed against each other. */
+    /** The maximum number of nodes compared. */
     static final int MAX_CANDIDATES = 50;
 
     private static final Comparator<Preemption> LEAST_HARM = Comparator.comparingInt(Preemption::belowFloor)
@@ -23,7 +23,7 @@ public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
             .thenComparingInt(plan -> plan.victims.size())
             .thenComparing(Preemption::node);
 
-    /** Empty when nobody can make room, or those that do are on their way out already. Gangs do not preempt. */
+    /** Returns empty if no preemption helps or the victims are already terminating. Gangs do not preempt. */
     static Optional<Preemption> plan(PodRequest pod, Search search, NodeLedger ledger) {
         if (pod.gang() != null || !ledger.hasLowerThan(pod.priority()) || isPromised(pod, ledger)) {
             return Optional.empty();
@@ -61,7 +61,7 @@ public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
         return victims.stream().mapToInt(PlacedPod::priority).max().orElse(Integer.MIN_VALUE);
     }
 
-    /** One node: as few victims as possible, those that matter least first. */
+    /** Chooses a minimal set of victims on one node, least important first. */
     private static final class Candidate {
         private final PodRequest pod;
         private final NodeState node;
@@ -100,12 +100,12 @@ public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
                     belowFloor(victims)));
         }
 
-        /** One after another until there is room. */
+        /** Adds victims until the pod fits. */
         private List<PlacedPod> chosen(List<PlacedPod> removable, Resources free) {
             List<PlacedPod> left = new ArrayList<>(removable);
             List<PlacedPod> victims = new ArrayList<>();
-            Resources room = free;
-            while (!pod.resources().fitsIn(room)) {
+            Resources available = free;
+            while (!pod.resources().fitsIn(available)) {
                 PlacedPod next = left.stream()
                         .min(Comparator.comparing(this::breaksFloor)
                                 .thenComparingInt(PlacedPod::priority)
@@ -116,19 +116,19 @@ public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
                 left.remove(next);
                 victims.add(next);
                 taken.merge(next.application(), 1, Integer::sum);
-                room = room.plus(next.resources());
+                available = available.plus(next.resources());
             }
             return victims;
         }
 
-        /** Those stay that later choices made needless, the ones that matter most first. */
+        /** Spares the victims that turn out to be unnecessary, most important first. */
         private List<PlacedPod> spared(List<PlacedPod> chosen, Resources free) {
-            Resources room = chosen.stream().map(PlacedPod::resources).reduce(free, Resources::plus);
+            Resources available = chosen.stream().map(PlacedPod::resources).reduce(free, Resources::plus);
             List<PlacedPod> victims = new ArrayList<>();
             for (PlacedPod victim : chosen.reversed()) {
-                Resources without = room.minus(victim.resources());
+                Resources without = available.minus(victim.resources());
                 if (pod.resources().fitsIn(without)) {
-                    room = without;
+                    available = without;
                 } else {
                     victims.add(victim);
                 }

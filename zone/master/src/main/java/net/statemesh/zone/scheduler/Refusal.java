@@ -4,23 +4,22 @@ package net.statemesh.zone.scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a filter keeps a pod off a node.
+ * Why a filter rejects a node.
  *
- * @param filter name of the filter
- * @param reason follows a number of nodes in a sentence and is the same for all nodes of the same trouble: {@code lack 500m CPU},
+ * @param reason a phrase that is equal for all nodes with the same problem, such as {@code lack 500m CPU} or
  *     {@code cordoned by alice}
- * @param free how near the node came; absent where that means nothing
+ * @param free the node's free amount, for resource filters
  */
 public record Refusal(
         String filter, String reason, @Nullable Figure free) {
-    /** An amount that can be compared, and its text. */
+    /** A comparable amount with its display text. */
     public record Figure(long amount, String text) {}
 
     static Refusal of(String filter, String reason) {
         return new Refusal(filter, reason, null);
     }
 
-    /** Whether the reason says what the node lacks; else what it is. */
+    /** Returns whether the reason names something missing rather than a state. */
     static boolean isLack(String reason) {
         return reason.startsWith(LACK);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import net.statemesh.api.Labels;
 import org.jspecify.annotations.Nullable;
 
-/** Is the node of the kind that the pod needs? Required node affinity after the Kubernetes API, core/v1. */
+/** The filters for node selectors, required node affinity and unsupported rules. */
 final class RequirementFilters {
     private static final Map<String, String> NAMES = Map.of(
             Labels.NODE_CLASS, "class",
@@ -48,7 +48,7 @@ final class RequirementFilters {
                         .collect(Collectors.joining(" or "));
     }
 
-    /** A rule that is not understood is kept by no node: better no place than a wrong one. */
+    /** Rejects every node for a pod with an unsupported rule, rather than violate it. */
     static @Nullable String known(Demands pod, NodeFacts node) {
         return pod.unknown().isEmpty()
                 ? null

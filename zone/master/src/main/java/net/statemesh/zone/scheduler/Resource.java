@@ -3,7 +3,7 @@ package net.statemesh.zone.scheduler;
 
 import net.statemesh.api.Quantities;
 
-/** What pods reserve and nodes have; each is a filter of its own. */
+/** A resource that pods reserve. Each has its own filter. */
 enum Resource {
     CPU("Cpu", " CPU"),
     MEMORY("Memory", " memory"),
@@ -20,7 +20,6 @@ enum Resource {
         this.noun = noun;
     }
 
-    /** Name of the filter. */
     String filter() {
         return filter;
     }
@@ -34,7 +33,7 @@ enum Resource {
         };
     }
 
-    /** For people, without the noun. */
+    /** Formats an amount without the resource's name. */
     String text(long value) {
         long amount = Math.max(0, value);
         return switch (this) {
@@ -47,7 +46,7 @@ enum Resource {
         };
     }
 
-    /** For people: {@code 500m CPU}. */
+    /** Formats an amount, as in {@code 500m CPU}. */
     String words(long value) {
         return text(value) + noun;
     }

@@ -1,14 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.scheduler;
 
-/**
- * An amount of what a node has and pods reserve.
- *
- * @param cpuMillis thousandths of a core
- * @param memoryBytes bytes
- * @param pods pods
- * @param gpus whole GPUs
- */
+/** An amount of each schedulable resource. */
 public record Resources(long cpuMillis, long memoryBytes, long pods, long gpus) {
     public static final Resources NONE = new Resources(0, 0, 0, 0);
 
@@ -22,7 +15,6 @@ public record Resources(long cpuMillis, long memoryBytes, long pods, long gpus) 
                 cpuMillis - other.cpuMillis, memoryBytes - other.memoryBytes, pods - other.pods, gpus - other.gpus);
     }
 
-    /** Whether nothing of this is more than in {@code room}. */
     public boolean fitsIn(Resources room) {
         return cpuMillis <= room.cpuMillis && memoryBytes <= room.memoryBytes && pods <= room.pods && gpus <= room.gpus;
     }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses a node: every filter must pass, then the highest weighted score wins; equal ones go by name. The same ledger always gives the
- * same decision, however it came about.
+ * Chooses a node for one pod. Among the nodes that pass all filters, the highest weighted score wins, and the name
+ * breaks ties. The decision depends only on the ledger's state.
  */
 public final class Scheduler {
     private record Scored(NodeState node, double total) {
@@ -19,7 +19,7 @@ public final class Scheduler {
 
     private Scheduler() {}
 
-    /** Looks at nodes until there are enough to choose from; at every one when none fits. */
+    /** Examines nodes until enough fit, or all of them if none does. */
     public static Decision decide(PodRequest pod, NodeLedger ledger) {
         Search search = new Search(pod, ledger).run();
         List<Scored> scored = new ArrayList<>(search.fitting().size());
@@ -41,7 +41,7 @@ public final class Scheduler {
                 scored.isEmpty() ? Preemption.plan(pod, search, ledger) : Optional.empty());
     }
 
-    /** Whether this one node fits, at the cost of one node. */
+    /** Checks a single node without a search. */
     public static boolean fits(PodRequest pod, String name, NodeLedger ledger) {
         Optional<NodeState> node = ledger.node(name);
         if (node.isEmpty()) {
@@ -52,7 +52,7 @@ public final class Scheduler {
                 && search.fits(node.get(), pod.resources(), node.get().freeFor(pod));
     }
 
-    /** All nodes of a small zone; else the best ones or, when none fits, refused ones by name. */
+    /** Lists all nodes of a small zone, or else the best or, if none fits, refused ones. */
     private static List<Verdict> verdicts(Search search, List<Scored> scored, NodeLedger ledger) {
         boolean all = ledger.size() <= Decision.MAX_VERDICTS;
         List<Verdict> verdicts = new ArrayList<>();

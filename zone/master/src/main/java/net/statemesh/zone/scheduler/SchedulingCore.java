@@ -17,8 +17,12 @@ import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduler without its hands: news of nodes and pods go in, what to write comes out. The same news at the same times always give
- * the same steps. Times are milliseconds of any clock that only goes forward. Not safe for use by several threads.
+ * The scheduler's deterministic state machine: it takes node and pod events, and returns the steps to write. Times are
+ * milliseconds of a monotonic clock. Not thread-safe.
+ *
+ * <p>{@link #next} takes the most important pod from the queue and lets {@link Scheduler} choose a node, whose capacity
+ * is reserved immediately. A pod that fits nowhere may preempt others, and is parked until an event could help it. A
+ * gang is decided in one step, and reserves nothing if it does not fit.
  */
 public final class SchedulingCore {
     private final NodeLedger ledger = new NodeLedger();
@@ -38,12 +42,11 @@ public final class SchedulingCore {
         put(NodeFacts.of(node), nowMillis);
     }
 
-    /** The same in a zone with elections. */
     public void putNode(Node node, Seat seat, long nowMillis) {
         put(NodeFacts.of(node, seat), nowMillis);
     }
 
-    /** The same with the zone setting that lets nodes without network policy enforcement serve all projects. */
+    /** Updates a node. {@code allowUnisolated} lets nodes without network policy enforcement serve all projects. */
     public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
         put(NodeFacts.of(node, seat, allowUnisolated, priceCap), nowMillis);
     }
@@ -59,7 +62,7 @@ public final class SchedulingCore {
         wake(Waiting::refusedForOthers, nowMillis);
     }
 
-    /** A pod that has a node, or has ended. */
+    /** Records a bound or finished pod. */
     public void putPod(Pod pod, long nowMillis) {
         if (StatusConditions.isFinished(pod)) {
             removePod(
@@ -76,30 +79,26 @@ public final class SchedulingCore {
         String promised = ledger.nomination(pod.uid()).orElse(null);
         boolean known = ledger.isPlaced(pod.uid());
         String freed = ledger.put(pod).orElse(null);
-        roomOn(freed, pod.application(), nowMillis);
-        roomOn(promised, pod.application(), nowMillis);
+        capacityFreed(freed, pod.application(), nowMillis);
+        capacityFreed(promised, pod.application(), nowMillis);
         if (!known) {
             neighboursChanged(pod.application(), nowMillis);
         }
     }
 
-    /**
-     * A pod that is gone, or will never want a node again.
-     *
-     * @param key {@code namespace/name}
-     */
+    /** Removes a pod, whose key is {@code namespace/name}. */
     public void removePod(String uid, String key, long nowMillis) {
         forget(key, uid);
         String promised = ledger.nomination(uid).orElse(null);
         String freed = ledger.removePod(uid).orElse(null);
-        roomOn(promised, key, nowMillis);
-        roomOn(freed, key, nowMillis);
+        capacityFreed(promised, key, nowMillis);
+        capacityFreed(freed, key, nowMillis);
     }
 
     /**
-     * A pod that wants a node. Old news of one that was given a node are passed over.
+     * Queues a pending pod, and ignores stale events of one that is already placed.
      *
-     * @param nominated the node that was promised to it; null when none was
+     * @param nominated its nominated node, or null
      */
     public void want(PodRequest pod, @Nullable String nominated, long nowMillis) {
         Waiting before = waiting.get(pod.key());
@@ -120,12 +119,12 @@ public final class SchedulingCore {
         }
     }
 
-    /** How many replicas an application should keep whatever happens; 0 forgets it. */
+    /** Sets the replicas that preemption should leave an application. 0 removes the minimum. */
     public void floor(String application, int replicas) {
         ledger.floor(application, replicas);
     }
 
-    /** The room goes back; the pod is tried again after a pause. */
+    /** Releases the pod's reservation, and retries it after a backoff. */
     public void bindFailed(PodRequest pod, long nowMillis) {
         Optional<String> freed = ledger.removePod(pod.uid());
         Waiting waits = waiting.get(pod.key());
@@ -133,27 +132,27 @@ public final class SchedulingCore {
             gangs.add(waits);
             queue.pause(pod.key(), nowMillis);
         }
-        freed.ifPresent(node -> roomOn(node, pod.application(), nowMillis));
+        freed.ifPresent(node -> capacityFreed(node, pod.application(), nowMillis));
     }
 
-    /** The reason why the pod waits could not be written. It is decided again after a backoff, so that its owner learns the reason. */
+    /** Retries a pod after a backoff, because its unschedulable condition could not be written. */
     public void reportFailed(PodRequest pod, long nowMillis) {
         queue.park(pod.key(), nowMillis, 0);
     }
 
-    /** The victim stays; it may be chosen again. */
+    /** Reverts an eviction, so that the victim can be chosen again. */
     public void evictionFailed(String uid) {
         ledger.evict(uid, false);
     }
 
-    /** When {@link #next} has something to do if nothing else happens; empty when never. */
+    /** Returns when {@link #next} has work without further events, or empty for never. */
     public OptionalLong dueMillis(long nowMillis) {
         return queue.dueMillis(nowMillis).map(OptionalLong::of).orElseGet(OptionalLong::empty);
     }
 
     /**
-     * Decides about one pod, or one gang; empty when there is nothing to do now. One that cannot be decided about is set aside before the
-     * failure is thrown, so that it does not hold up the others.
+     * Schedules one pod or gang, or returns empty if none is due. A pod that causes an exception is parked first, so
+     * that it cannot block the others.
      */
     public Optional<Step> next(long nowMillis) {
         for (Optional<String> key = queue.poll(nowMillis); key.isPresent(); key = queue.poll(nowMillis)) {
@@ -170,20 +169,20 @@ public final class SchedulingCore {
 
     private Optional<Step> decide(Waiting waits, long nowMillis) {
         try {
-            return waits.pod().gang() == null ? Optional.of(alone(waits, nowMillis)) : together(waits, nowMillis);
+            return waits.pod().gang() == null ? Optional.of(schedulePod(waits, nowMillis)) : scheduleGang(waits, nowMillis);
         } catch (RuntimeException e) {
             queue.park(waits.pod().key(), nowMillis, SchedulingQueue.MAX_PARKED_MILLIS);
             throw e;
         }
     }
 
-    private Step alone(Waiting waits, long nowMillis) {
+    private Step schedulePod(Waiting waits, long nowMillis) {
         PodRequest pod = waits.pod();
         Decision decision = Scheduler.decide(pod, ledger);
         if (decision.node().isPresent()) {
             String promised = ledger.nomination(pod.uid()).orElse(null);
             assume(new Step.Choice(pod, decision));
-            roomOn(promised, pod.application(), nowMillis);
+            capacityFreed(promised, pod.application(), nowMillis);
             neighboursChanged(pod.application(), nowMillis);
             return new Step.Bind(List.of(new Step.Choice(pod, decision)));
         }
@@ -196,8 +195,8 @@ public final class SchedulingCore {
         return new Step.Wait(List.of(pod), decision, Reason.UNSCHEDULABLE, decision.explanation());
     }
 
-    /** Empty while a gang that may still become complete is not. */
-    private Optional<Step> together(Waiting waits, long nowMillis) {
+    /** Returns empty while an incomplete gang has not timed out. */
+    private Optional<Step> scheduleGang(Waiting waits, long nowMillis) {
         List<Waiting> members = gangs.with(waits.pod());
         Gang rules = Gangs.rules(members);
         int staying = ledger.staying(waits.pod().application());
@@ -252,7 +251,7 @@ public final class SchedulingCore {
                 leftMillis > 0 ? message : "after " + rules.timeoutMillis() / 1000 + " s: " + message);
     }
 
-    /** The queue remembers it until the API server confirms, so that a failure does not look like the first. */
+    /** The pod keeps its queue entry until the binding is confirmed, so that its backoff survives a failure. */
     private void assume(Step.Choice choice) {
         ledger.assume(choice.pod(), choice.decision().node().orElseThrow());
         gangs.remove(choice.pod());
@@ -267,8 +266,12 @@ public final class SchedulingCore {
         }
     }
 
-    /** @param about a key or an application of the project where a pod made room */
-    private void roomOn(@Nullable String node, String about, long nowMillis) {
+    /**
+     * Wakes the pods that freed capacity may help.
+     *
+     * @param about any {@code namespace/name} in the project that freed it
+     */
+    private void capacityFreed(@Nullable String node, String about, long nowMillis) {
         if (node != null) {
             wake(
                     waits -> (waits.refusedForOthers() && isSameProject(waits.pod(), about))
@@ -277,7 +280,7 @@ public final class SchedulingCore {
         }
     }
 
-    /** Another replica has a node: those that want to be near it, or spread with it, may have one now. */
+    /** Wakes the project's pods that wait because of affinity or spread rules. */
     private void neighboursChanged(String application, long nowMillis) {
         wake(waits -> waits.refusedForOthers() && isSameProject(waits.pod(), application), nowMillis);
     }
@@ -298,7 +301,7 @@ public final class SchedulingCore {
         return pod.application().regionMatches(0, about, 0, slash + 1);
     }
 
-    /** Read-only view for tests and figures. */
+    /** Exposes the ledger to tests and benchmarks, which must not modify it. */
     NodeLedger ledger() {
         return ledger;
     }

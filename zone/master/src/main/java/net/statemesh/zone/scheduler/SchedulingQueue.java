@@ -13,16 +13,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pods that want a node, the most important first, then the oldest. One that fits nowhere is parked until something happens that could
- * help it; one that is tried in vain again and again waits longer and longer. Bounded by the number of pods. Not safe for use by
- * several threads; times are milliseconds of any clock that only goes forward.
+ * The pending pods, ordered by priority and then by age. An unschedulable pod is parked until an event could help it,
+ * and repeated failures back off exponentially. Times are milliseconds of a monotonic clock. Not thread-safe.
  */
 final class SchedulingQueue {
     static final long FIRST_BACKOFF_MILLIS = 100;
     static final long MAX_BACKOFF_MILLIS = 10_000;
-    /** A parked pod is tried again after so long whatever happens, should an event have been misjudged. */
+    /** A parked pod is retried after this time, in case a helpful event was missed. */
     static final long MAX_PARKED_MILLIS = 60_000;
-    /** Of the pods that one event helps, so many are tried at once; the others when their pause is over. */
+    /** The number of pods that one event retries without waiting for their backoff. */
     static final int AT_ONCE = 8;
 
     private static final Comparator<Entry> MOST_IMPORTANT_FIRST =
@@ -63,7 +62,7 @@ final class SchedulingQueue {
     private final TreeSet<Entry> parked = new TreeSet<>(SOONEST_FIRST);
     private long sequence;
 
-    /** A pod that was not here before, or that changed: as soon as possible. */
+    /** Queues a new or changed pod without backoff. */
     void add(String key, int priority) {
         remove(key);
         Entry entry = new Entry(key, priority, sequence++);
@@ -82,7 +81,7 @@ final class SchedulingQueue {
         return entries.containsKey(key);
     }
 
-    /** The next pod to decide about. It comes again only after {@link #park}, {@link #pause} or {@link #add}. */
+    /** Returns the next pod, which is queued again only by {@link #park}, {@link #pause} or {@link #add}. */
     Optional<String> poll(long nowMillis) {
         releaseDue(paused, nowMillis);
         releaseDue(parked, nowMillis);
@@ -96,7 +95,7 @@ final class SchedulingQueue {
         return Optional.of(entry.key);
     }
 
-    /** It fits nowhere: until something helps, or so long at most. */
+    /** Parks an unschedulable pod until it is woken or the time limit passes. */
     void park(String key, long nowMillis, long atMostMillis) {
         Entry entry = entries.get(key);
         if (entry != null) {
@@ -105,7 +104,7 @@ final class SchedulingQueue {
         }
     }
 
-    /** It was tried in vain for a reason that passes by itself. */
+    /** Backs off after a transient failure. */
     void pause(String key, long nowMillis) {
         Entry entry = entries.get(key);
         if (entry != null) {
@@ -113,7 +112,7 @@ final class SchedulingQueue {
         }
     }
 
-    /** Takes parked pods that something has helped: the most important at once, the others after their pause. */
+    /** Wakes the matching parked pods: the most important immediately, and the others after their backoff. */
     void wake(Predicate<String> helped, long nowMillis) {
         List<Entry> woken = new ArrayList<>();
         for (Entry entry : parked) {
@@ -137,7 +136,7 @@ final class SchedulingQueue {
         return !parked.isEmpty();
     }
 
-    /** When {@link #poll} gives a pod if nothing else happens; empty when never. */
+    /** Returns when {@link #poll} has a pod without further events, or empty for never. */
     Optional<Long> dueMillis(long nowMillis) {
         if (!active.isEmpty()) {
             return Optional.of(nowMillis);

@@ -8,23 +8,24 @@ import java.util.function.BiPredicate;
 import net.statemesh.api.node.Seat;
 
 /**
- * One wish: how good would this node be for the pod, from 0 to 1?
+ * One scoring criterion, which rates a node from 0 to 1.
  *
- * @param weight how much it counts beside the others
- * @param applies whether it has anything to say about the pod on that node
+ * @param applies whether it counts for this pod and node
  */
 record Score(String name, double weight, BiPredicate<PodRequest, NodeState> applies, Rate rate) {
-    /** From 0 to 1. */
     interface Rate {
-        double of(PodRequest pod, NodeState node, Surroundings around);
+        double of(PodRequest pod, NodeState node, TopologyRules around);
     }
 
-    /** A year of proofs in slots of ten minutes. Concave and capped, so that the oldest machines do not get all the work for ever. */
+    /**
+     * A year of proofs in ten-minute slots. The score is concave and capped, so that the oldest machines do not get all
+     * the work.
+     */
     private static final double FULL_HEIGHT_LOG = Math.log1p(52_560);
 
     private static final Score TOWER_HEIGHT = new Score(
             "TowerHeight",
-            1, // less than a second replica on one node costs
+            1, // The weight is below the penalty for a second replica on one node.
             (pod, node) -> node.facts().seat().state() == Seat.State.ELECTED,
             (pod, node, around) ->
                     Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
@@ -33,7 +34,7 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
 
     private static final Score IMAGE_LOCALITY =
             new Score("ImageLocality", 1, Score::always, (pod, node, around) -> images(pod, node));
-    /** Reads need no network where a copy is. */
+    /** Reads are local on a node with a volume replica. */
     private static final Score VOLUME_LOCALITY = new Score(
             "VolumeLocality",
             3,
@@ -68,8 +69,8 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
             SPREAD_RULES,
             NEIGHBOURS);
 
-    /** Weighted mean of what each wish says, from 0 to 1. */
-    static double total(PodRequest pod, NodeState node, Surroundings around) {
+    /** Returns the weighted mean of the scores with the price bonus, from 0 to 1. */
+    static double total(PodRequest pod, NodeState node, TopologyRules around) {
         double total = 0;
         double weights = 0;
         for (Score score : of(pod.policy())) {
@@ -82,8 +83,8 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
         return mean + (1 - mean) * PRICE_WEIGHT * node.facts().discount();
     }
 
-    /** By name of the score; those that say nothing about this pod are left out. */
-    static Map<String, Double> rates(PodRequest pod, NodeState node, Surroundings around) {
+    /** Returns the applicable scores by name. */
+    static Map<String, Double> rates(PodRequest pod, NodeState node, TopologyRules around) {
         Map<String, Double> rates = new LinkedHashMap<>();
         for (Score score : of(pod.policy())) {
             if (score.applies.test(pod, node)) {
@@ -107,7 +108,7 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
         return true;
     }
 
-    /** Mean share of CPU and memory that stays free when the pod is there. */
+    /** Returns the mean share of CPU and memory that stays free with the pod. */
     private static double free(PodRequest pod, NodeState node) {
         return CapacityOrder.freeShare(
                 node.free().minus(pod.resources()), node.facts().allocatable());

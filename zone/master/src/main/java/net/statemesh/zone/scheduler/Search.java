@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One look for nodes that fit a pod, the best for its policy first, until there are enough to choose from. */
+/** One search for nodes that fit a pod. It visits them in the policy's order and stops when enough fit. */
 final class Search {
-    /** Nodes to choose from; more would cost time and hardly give a better one, since the best for the policy come first. */
+    /** More candidates would rarely improve the result, since the best come first. */
     static final int ENOUGH = 100;
-    /** Up to so many eligible nodes are looked at one by one rather than found among all. */
+    /** Up to this many eligible nodes are sorted directly instead of filtered from all nodes. */
     private static final int FEW = 512;
 
     private final PodRequest pod;
     private final NodeLedger ledger;
     private final Eligibility eligible;
-    private final Surroundings around;
+    private final TopologyRules around;
     private final Tallies tallies;
     private final List<NodeState> fitting = new ArrayList<>();
     private int looked;
@@ -25,7 +25,7 @@ final class Search {
         this.pod = pod;
         this.ledger = ledger;
         this.eligible = ledger.eligible(pod.demands());
-        this.around = new Surroundings(pod, ledger.applications(), eligible);
+        this.around = new TopologyRules(pod, ledger.applications(), eligible);
         this.tallies = new Tallies(pod);
     }
 
@@ -37,14 +37,14 @@ final class Search {
         return this;
     }
 
-    /** Nodes to look at first, the best for the policy first; not all of them are eligible. */
+    /** Returns the nodes to visit first, which may include ineligible ones. */
     Iterable<NodeState> promising() {
         return eligible.eligible() <= FEW
                 ? ledger.few(eligible, pod.policy())
                 : ledger.order().promising(pod.policy(), pod.resources().cpuMillis());
     }
 
-    /** Nodes that certainly have no room. */
+    /** Returns the nodes that certainly lack capacity. */
     Iterable<NodeState> others() {
         return eligible.eligible() <= FEW
                 ? List.of()
@@ -67,7 +67,7 @@ final class Search {
         }
     }
 
-    /** Whether an eligible node would do with so much free. */
+    /** Returns whether an eligible node fits with this free capacity. */
     boolean fits(NodeState node, Resources wanted, Resources free) {
         return wanted.fitsIn(free) && keepsRules(node.facts());
     }
@@ -112,16 +112,16 @@ final class Search {
         return eligible;
     }
 
-    Surroundings around() {
+    TopologyRules around() {
         return around;
     }
 
-    /** Nodes that something is known about: those looked at and those that were refused whatever runs there. */
+    /** Returns the number of nodes that were visited or are ineligible. */
     int looked() {
         return looked + ledger.size() - eligible.eligible();
     }
 
-    /** The least of one resource that would make a node fit; null when no node lacks that alone. */
+    /** Returns the smallest shortfall among nodes that lack only this resource, or null. */
     Tallies.@Nullable Missing missing(Resource resource) {
         return tallies.missing(resource);
     }
@@ -130,7 +130,7 @@ final class Search {
         return tallies.with(eligible.tallies());
     }
 
-    /** Everything that keeps the pod off a node; empty when it fits. */
+    /** Returns all reasons against a node. */
     List<Refusal> refusals(NodeState node) {
         List<Refusal> refusals = new ArrayList<>(eligible.refusals(node));
         Resources free = node.freeFor(pod);
@@ -156,7 +156,6 @@ final class Search {
         }
     }
 
-    /** What each score says of a node that fits. */
     Map<String, Double> scores(NodeState node) {
         return Score.rates(pod, node, around);
     }

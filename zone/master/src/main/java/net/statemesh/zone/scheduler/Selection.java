@@ -5,14 +5,14 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.Map;
 import net.statemesh.zone.plan.LabelSelectors;
 
-/** The pods of one namespace that a label selector matches: what rules of pods that are no replicas of an application are about. */
+/** The pods of one namespace that match a label selector, as the target of a placement rule. */
 record Selection(String namespace, LabelSelector selector) {
-    /** Among the names of applications, none of which has a space. */
+    /** Returns a key whose spaces keep it distinct from application names. */
     String name() {
         return namespace + "/pods with " + LabelSelectors.text(selector);
     }
 
-    /** @param pod {@code namespace/name} */
+    /** Tests a pod, given as {@code namespace/name}. */
     boolean has(String pod, Map<String, String> labels) {
         return pod.startsWith(namespace + "/") && LabelSelectors.matches(selector, labels);
     }

@@ -5,11 +5,11 @@ import net.statemesh.api.application.Domain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas of the pod's application are spread over domains.
+ * A topology spread constraint.
  *
- * @param maxSkew replicas that a domain may have above the one with fewest
- * @param selection the pods that count in place of the application's replicas
- * @param required whether the pod waits rather than break the rule
+ * @param maxSkew how many more replicas a domain may have than the emptiest one
+ * @param selection the pods to count instead of the application's replicas
+ * @param required whether the rule is a filter rather than a preference
  */
 record SpreadRule(
         Domain across,

@@ -3,20 +3,20 @@ package net.statemesh.zone.scheduler;
 
 import java.util.List;
 
-/** What the scheduler wants written next. */
+/** A scheduling result to write. */
 public sealed interface Step {
-    /** One pod and where it goes. */
+    /** A pod with its decision. */
     record Choice(PodRequest pod, Decision decision) {}
 
-    /** These pods get nodes; the room is taken already. Of a gang all, else one. */
+    /** Binds one pod or a gang, whose capacity is already reserved. */
     record Bind(List<Choice> choices) implements Step {}
 
     /**
-     * These pods get no node now.
+     * Reports pods as unschedulable.
      *
-     * @param decision of the one that was found no place for; its preemption, if any, is to be carried out
+     * @param decision the failed decision, whose preemption, if any, must be carried out
      * @param reason one of {@link net.statemesh.api.Reason}
-     * @param message for people: why, and what would help
+     * @param message the explanation for users
      */
     record Wait(List<PodRequest> pods, Decision decision, String reason, String message) implements Step {}
 }

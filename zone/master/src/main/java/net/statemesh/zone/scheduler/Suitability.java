@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.project.Profile;
 
-/** What a node is to pods that are meant for every node, by the filters that the scheduler asks when one of them comes. */
+/** Applies the scheduler's node filters to decide which nodes should run a DaemonSet's pod. */
 public final class Suitability {
-    /** What is to become of such a pod on a node. */
+    /** Whether a node should run the pod. */
     public enum Finding {
         WANTED,
-        /** No new one can come now; one that is there stays. */
+        /** An existing pod stays, but no new one is created. */
         TOLERATED,
         UNWANTED
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Counts, during one decision, which nodes were refused for what; text is made of it at the end only. */
+/** Counts the rejected nodes by reason during one decision, and formats them only at the end. */
 final class Tallies {
-    /** The node that lacks least of a resource, of those that lack nothing else. */
+    /** The smallest shortfall of a resource among nodes that lack nothing else. */
     record Missing(String node, long amount) {}
 
     private static final class Lack {
@@ -70,7 +70,7 @@ final class Tallies {
         count.alone += nothingElse ? 1 : 0;
     }
 
-    /** Null when no node lacks this alone. */
+    /** Returns null if no node lacks only this resource. */
     @Nullable
     Missing missing(Resource resource) {
         Lack lack = lacks.get(resource);
@@ -79,7 +79,7 @@ final class Tallies {
                 : new Missing(lack.leastOn, resource.of(pod.resources()) - Math.max(0, lack.least));
     }
 
-    /** These and the given ones, those of most nodes first. */
+    /** Returns these and the given tallies, most common first. */
     List<Tally> with(List<Tally> others) {
         List<Tally> all = new ArrayList<>(others);
         lacks.forEach((resource, lack) -> all.add(new Tally(

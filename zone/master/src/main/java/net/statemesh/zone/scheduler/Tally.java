@@ -4,14 +4,12 @@ package net.statemesh.zone.scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many nodes were refused for one reason.
+ * The number of nodes rejected for one reason.
  *
- * @param filter name of the filter
  * @param reason as in {@link Refusal}
- * @param nodes how many
- * @param alone those that were refused for nothing else
- * @param nearest the node that came nearest; empty where that means nothing
- * @param free how near it came
+ * @param alone how many were rejected for this reason only
+ * @param nearest the node with the most of the lacking resource, or empty
+ * @param free that node's free amount
  */
 public record Tally(
         String filter, String reason, int nodes, int alone, String nearest, Refusal.@Nullable Figure free) {}

@@ -3,10 +3,10 @@ package net.statemesh.zone.scheduler;
 
 import java.util.Set;
 
-/** A pod without a node, and what is known about why. */
+/** A pending pod, with the kind of its last refusal. */
 final class Waiting {
-    /** Filters whose answer changes with other pods than those of the node that is asked. */
-    private static final Set<String> AROUND = Set.of("Spread", "Near", "Apart");
+    /** The filters that depend on pods on other nodes. */
+    private static final Set<String> TOPOLOGY_FILTERS = Set.of("Spread", "Near", "Apart");
 
     private final PodRequest pod;
     private final long sinceMillis;
@@ -26,10 +26,10 @@ final class Waiting {
     }
 
     void refused(Decision decision) {
-        refusedForOthers = decision.tallies().stream().map(Tally::filter).anyMatch(AROUND::contains);
+        refusedForOthers = decision.tallies().stream().map(Tally::filter).anyMatch(TOPOLOGY_FILTERS::contains);
     }
 
-    /** Whether pods elsewhere can be what keeps it from a node. */
+    /** Returns whether pods on other nodes may be what blocks it. */
     boolean refusedForOthers() {
         return refusedForOthers;
     }

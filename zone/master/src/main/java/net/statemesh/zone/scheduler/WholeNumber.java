@@ -3,11 +3,11 @@ package net.statemesh.zone.scheduler;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers that labels and annotations hold as text. */
+/** Parses numeric labels and annotations. */
 final class WholeNumber {
     private WholeNumber() {}
 
-    /** 0 when absent, negative or not a number. */
+    /** Returns 0 if the text is absent, negative or not a number. */
     static long of(@Nullable String text) {
         if (text == null) {
             return 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: which node a pod goes to, and why not to the others. */
+/** The pure scheduler, which chooses nodes and explains its choices. Start with {@code SchedulingCore}. */
 @NullMarked
 package net.statemesh.zone.scheduler;
 

@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Gives every application a Service of its name, which goes with it. Where somebody else's Service has the name, that one stays: who wrote
- * it by hand knows where it should lead.
- */
+/** Gives each application an owned Service with its name. It leaves an existing Service with another owner alone. */
 public final class ServiceController implements AutoCloseable {
     private static final int WORKERS = 2;
     private static final int CONFLICT = 409;
@@ -35,7 +32,7 @@ public final class ServiceController implements AutoCloseable {
     private final Workers<ObjectKey> workers;
     private volatile boolean clusterHasAddresses = true;
 
-    /** Starts at once; the cache must have seen the whole zone. */
+    /** Starts the controller. The cache must be synced. */
     public ServiceController(KubernetesClient client, ZoneCache cache) {
         this.client = client;
         this.cache = cache;
@@ -97,11 +94,11 @@ public final class ServiceController implements AutoCloseable {
         }
     }
 
-    /** The address stays, and a Service with one needs a port: the last ones stay, too. */
+    /** Keeps the last ports if none are wanted, because a Service with a cluster IP needs one. */
     private void update(Service present, Service wanted) {
         List<ServicePort> ports = wanted.getSpec().getPorts();
         if (!ports.isEmpty() && NONE.equals(present.getSpec().getClusterIP()) && clusterHasAddresses) {
-            // made without a port, or before this engine had addresses for Services; it cannot get one later
+            // A headless Service cannot get a cluster IP later, so it is recreated.
             client.resource(present).delete();
             Service made = client.resource(wanted).create();
             clusterHasAddresses = !NONE.equals(made.getSpec().getClusterIP());
@@ -117,7 +114,7 @@ public final class ServiceController implements AutoCloseable {
         }
     }
 
-    /** Without what the cluster has added. */
+    /** Omits the fields that the cluster adds. */
     private static List<ServicePort> plain(List<ServicePort> ports) {
         return ports.stream()
                 .map(port -> new ServicePort(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The name by which others reach an application inside the zone. */
+/** Maintains the Service through which an application is reached inside the zone. */
 @NullMarked
 package net.statemesh.zone.service;
 

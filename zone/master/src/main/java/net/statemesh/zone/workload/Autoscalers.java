@@ -23,7 +23,7 @@ import net.statemesh.zone.queue.Workers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks at every HorizontalPodAutoscaler in its period, with what {@code metrics.k8s.io} says of its target's pods. */
+/** Periodically reconciles every HorizontalPodAutoscaler with the pod usage from {@code metrics.k8s.io}. */
 final class Autoscalers implements AutoCloseable {
     private static final int WORKERS = 2;
     private static final Logger LOG = LoggerFactory.getLogger(Autoscalers.class);
@@ -85,7 +85,7 @@ final class Autoscalers implements AutoCloseable {
         }
     }
 
-    /** Nothing when the figures cannot be had: then the autoscaler says that it has none. */
+    /** Returns no metrics on failure, which the autoscaler's status then reports. */
     private Map<String, PodMetrics> usage(String namespace, LabelSelector selector) {
         try {
             return client

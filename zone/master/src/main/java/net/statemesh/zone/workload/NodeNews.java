@@ -14,10 +14,10 @@ import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.Stock;
 
 /**
- * What the other controllers know about nodes.
+ * The node state that other controllers provide.
  *
- * @param fenced whether a dead node has certainly let go of what only one node may hold
- * @param drainedBy who wants an owner's pods to leave a node now; empty: nobody
+ * @param fenced whether a dead node has certainly released its exclusive resources
+ * @param drainedBy returns the actor that wants an owner off a node, if any
  */
 public record NodeNews(
         Function<String, NodeLife> life,

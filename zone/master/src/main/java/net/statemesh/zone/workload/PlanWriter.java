@@ -25,7 +25,7 @@ import net.statemesh.zone.plan.workload.Write;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the steps of plans, and remembers for each workload what the watches have yet to show of them. */
+/** Executes workload plans, and tracks the writes that the watches have not shown yet. */
 final class PlanWriter {
     private static final int CONFLICT = 409;
     private static final int TOO_MANY_REQUESTS = 429;
@@ -38,21 +38,23 @@ final class PlanWriter {
     private final Map<ObjectKey, List<BooleanSupplier>> unseen = new ConcurrentHashMap<>();
     private final Map<ObjectKey, Set<Note>> told = new ConcurrentHashMap<>();
 
-    /** @param client repeats no request by itself */
+    /** Creates a writer, whose client must not retry requests. */
     PlanWriter(KubernetesClient client, WorkloadCache cache, EventRecorder events) {
         this.client = client;
         this.cache = cache;
         this.events = events;
     }
 
-    /** Whether the cache has all that was written for this workload. Whoever plans without that does things twice. */
+    /** Returns whether the cache shows all writes for this workload. Planning earlier would repeat them. */
     boolean isShown(ObjectKey key) {
         return unseen.computeIfPresent(
                         key, (_, writes) -> writes.stream().allMatch(BooleanSupplier::getAsBoolean) ? null : writes)
                 == null;
     }
 
-    /** Gives what the API server said when it refused to make something, and then leaves the rest undone; empty when all is done. */
+    /**
+     * Executes the writes until the API server rejects a creation. Returns its message, or an empty string on success.
+     */
     String perform(ObjectKey key, HasMetadata workload, List<Write> writes) {
         Set<Note> toldBefore = Objects.requireNonNullElse(told.remove(key), Set.of());
         Set<Note> notes = new HashSet<>();
@@ -108,7 +110,7 @@ final class PlanWriter {
         }
     }
 
-    /** Gives how to know that the cache has it. */
+    /** Returns a check for whether the cache shows the write. */
     private Optional<BooleanSupplier> send(Write write) {
         return switch (write) {
             case Write.Create(Pod pod) ->

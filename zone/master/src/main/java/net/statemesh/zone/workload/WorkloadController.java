@@ -26,12 +26,15 @@ import net.statemesh.zone.plan.workload.Write;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
-/** Keeps every workload as its spec says. It begins when its kinds have been seen, and holds up no other controller until then. */
+/**
+ * Reconciles Kubernetes workloads. It starts once their caches are synced, without delaying other controllers, and
+ * writes only from a cache that shows all earlier writes of masters.
+ */
 public final class WorkloadController implements AutoCloseable {
     private static final int WORKERS = 4;
-    /** Between two looks at a watch that is behind. */
-    private static final Duration WATCH_LOOKS = Duration.ofMillis(50);
-    /** What is refused at first is often there a moment later: an account, a webhook, room in a quota. */
+    /** The polling interval for a lagging cache. */
+    private static final Duration CACHE_POLL = Duration.ofMillis(50);
+    /** A rejection is often transient, for example for a missing service account, webhook or quota. */
     private static final Backoff REFUSAL_PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
 
     private final KubernetesClient client;
@@ -53,8 +56,7 @@ public final class WorkloadController implements AutoCloseable {
             Replacements replacements,
             EventRecorder events,
             Clock clock) {
-        // a plan is made anew after a failure; the client's own repetitions would send an old one, and hold a worker
-        // for minutes
+        // A failure causes a new plan. Client retries would resend the old one and block a worker for minutes.
         this.client = guarded.newClient(
                         new RequestConfigBuilder(guarded.getConfiguration().getRequestConfig())
                                 .withRequestRetryBackoffLimit(0)
@@ -73,7 +75,7 @@ public final class WorkloadController implements AutoCloseable {
         try {
             cache.start().get();
         } catch (InterruptedException | ExecutionException e) {
-            return; // watches are tried again for ever: only the end of this master's term ends them
+            return; // Watches retry forever, so this happens only when the term ends.
         }
         triggers.register();
         parts.keep(Workers.start("workload", WORKERS, queue, this::reconcile));
@@ -98,7 +100,7 @@ public final class WorkloadController implements AutoCloseable {
     private void reconcile(WorkloadKey key) {
         ObjectKey owner = key.asOwner();
         if (!writer.isShown(owner)) {
-            queue.addAfter(key, WATCH_LOOKS);
+            queue.addAfter(key, CACHE_POLL);
             return;
         }
         boolean isCurrent =
@@ -113,9 +115,9 @@ public final class WorkloadController implements AutoCloseable {
         Optional<String> refused = refusals.current(owner, workload);
         WorkloadPlan plan = key.kind().plan(workload, nodes.scene(cache, owner, refused.orElse(""), clock.instant()));
         if (!isCurrent && !plan.isEmpty()) {
-            // the watches may lack the last writes of the leader before
+            // The watches may lack the previous leader's last writes.
             key.kind().reliesOn().forEach(kind -> cache.of(kind).catchUp(client, key.namespace()));
-            queue.addAfter(key, WATCH_LOOKS);
+            queue.addAfter(key, CACHE_POLL);
             return;
         }
         plan.recheckAfter().ifPresent(after -> queue.addAfter(key, after));
@@ -131,7 +133,7 @@ public final class WorkloadController implements AutoCloseable {
         }
     }
 
-    /** Without the creations that have to wait: after a refusal, or while the pods of dead nodes are replaced in turns. */
+    /** Omits the creations that must wait, after a rejection or for the rate limit on replacements. */
     private List<Write> inTurn(WorkloadKey key, HasMetadata workload, List<Write> planned, boolean isRefused) {
         List<Pod> wanted = planned.stream()
                 .flatMap(write -> write instanceof Write.Create(Pod pod) ? Stream.of(pod) : Stream.empty())

@@ -21,7 +21,7 @@ import net.statemesh.zone.plan.workload.Workload;
 import net.statemesh.zone.plan.workload.job.JobCleanup;
 import net.statemesh.zone.queue.WorkQueue;
 
-/** Which change makes which workload worth a look. */
+/** Queues the workloads that a change affects. */
 public final class WorkloadTriggers {
     private static final List<Workload> WITH_PODS = List.of(
             Workload.REPLICA_SET,
@@ -39,13 +39,13 @@ public final class WorkloadTriggers {
         this.cache = cache;
     }
 
-    /** A node came or went, or is something else now. */
+    /** Queues the owners of the node's pods, and all DaemonSets. */
     public void nodeChanged(String node) {
         zone.podsOnNode(node).forEach(this::podChanged);
         nodesChanged();
     }
 
-    /** Other nodes may suit a DaemonSet now. */
+    /** Queues all DaemonSets. */
     public void nodesChanged() {
         addAll(Workload.DAEMON_SET, "");
     }
@@ -62,7 +62,7 @@ public final class WorkloadTriggers {
         return queue;
     }
 
-    /** From now on changes reach the queue; everything that is there already is added. */
+    /** Registers the event handlers, which also queues all existing workloads. */
     void register() {
         for (Workload kind : Workload.values()) {
             if (kind != Workload.POD) {
@@ -72,7 +72,7 @@ public final class WorkloadTriggers {
         follow(Pod.class, this::podChanged);
         follow(
                 ControllerRevision.class,
-                revision -> addOwnerOrSuitors(revision, List.of(Workload.STATEFUL_SET, Workload.DAEMON_SET)));
+                revision -> addOwnerOrAdopters(revision, List.of(Workload.STATEFUL_SET, Workload.DAEMON_SET)));
         follow(
                 Application.class,
                 application -> addAll(Workload.BUDGET, application.getMetadata().getNamespace()));
@@ -89,7 +89,7 @@ public final class WorkloadTriggers {
                         _ -> nodesChanged()));
     }
 
-    /** Who had an object before a change is told too. */
+    /** Also reports the previous version if the object was replaced or changed its controller. */
     private <T extends HasMetadata> void follow(Class<T> kind, Consumer<T> changed) {
         cache.of(kind)
                 .informer()
@@ -108,7 +108,7 @@ public final class WorkloadTriggers {
     private void changed(Workload kind, HasMetadata object) {
         String namespace = object.getMetadata().getNamespace();
         add(WorkloadKey.of(kind, object));
-        addOwnerOrSuitors(object, kind == Workload.REPLICA_SET ? List.of(Workload.DEPLOYMENT) : List.of());
+        addOwnerOrAdopters(object, kind == Workload.REPLICA_SET ? List.of(Workload.DEPLOYMENT) : List.of());
         if (kind == Workload.JOB) {
             cache.controlledBy(Pod.class, namespace, Metadata.uid(object)).forEach(this::addIfLeftBehind);
         } else if (kind != Workload.BUDGET) {
@@ -117,11 +117,11 @@ public final class WorkloadTriggers {
     }
 
     private void podChanged(Pod pod) {
-        addOwnerOrSuitors(pod, WITH_PODS);
+        addOwnerOrAdopters(pod, WITH_PODS);
         if (Metadata.isDeleting(pod)
                 || Pods.isFinished(pod)
                 || cache.find(WorkloadKey.of(Workload.POD, pod)).isEmpty()) {
-            // a Deployment that recreates waits for the last of them
+            // A Deployment with the Recreate strategy waits for its last old pod.
             WorkloadKey.above(pod).map(cache::topOf).ifPresent(this::add);
         }
         addIfLeftBehind(pod);
@@ -134,15 +134,15 @@ public final class WorkloadTriggers {
         }
     }
 
-    /** @param suitors kinds that may adopt it when it has no controller */
-    private void addOwnerOrSuitors(HasMetadata object, List<Workload> suitors) {
+    /** Queues the object's controller or, for an orphan, the kinds that may adopt it. */
+    private void addOwnerOrAdopters(HasMetadata object, List<Workload> adopters) {
         WorkloadKey.above(object).ifPresent(this::add);
         if (Metadata.controller(object).isEmpty()) {
-            suitors.forEach(kind -> addAll(kind, object.getMetadata().getNamespace()));
+            adopters.forEach(kind -> addAll(kind, object.getMetadata().getNamespace()));
         }
     }
 
-    /** @param namespace empty: all */
+    /** An empty namespace means all namespaces. */
     private void addAll(Workload kind, String namespace) {
         cache.all(kind.type(), namespace).forEach(object -> add(WorkloadKey.of(kind, object)));
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Runs Kubernetes' workload kinds on the own engine: shows each to its planner, and writes what that says. */
+/** Reconciles Kubernetes' workload kinds in zones that lack Kubernetes' own controllers. */
 @NullMarked
 package net.statemesh.zone.workload;
 

@@ -167,7 +167,7 @@ class SchedulingCoreTest {
         assertThat(wait.decision().preemption().orElseThrow().victims())
                 .extracting(PlacedPod::key)
                 .containsExactly("team/low");
-        assertThat(wait.message()).endsWith("; 1 less important on node-1 are ended to make room");
+        assertThat(wait.message()).endsWith("; 1 of lower priority on node-1 will be preempted");
         want(pod("thief").of("thief").cpu(300));
         now += 1;
         core.removePod("uid-low", "team/low", now);

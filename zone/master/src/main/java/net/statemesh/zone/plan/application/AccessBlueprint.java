@@ -25,7 +25,7 @@ import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.files.FileSystemNames;
 
-/** From who may connect to an application, and what it may connect to, to the NetworkPolicy that says so. */
+/** Builds the NetworkPolicy for an application's access and egress rules. */
 public final class AccessBlueprint {
     private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
     private static final String DNS_NAMESPACE = "kube-system";
@@ -40,7 +40,7 @@ public final class AccessBlueprint {
         this.name = application.getMetadata().getName();
     }
 
-    /** Empty for an application that leaves both to its project. */
+    /** Returns empty if the application has neither. */
     public static Optional<NetworkPolicy> of(Application application, String id) {
         Access access = application.getSpec().access();
         Egress egress = application.getSpec().egress();
@@ -71,7 +71,7 @@ public final class AccessBlueprint {
         return Optional.of(policy.build());
     }
 
-    /** The zone's router is among its own pods where it is a pod. */
+    /** Always admits the application itself and the zone's namespace, where routers may run. */
     private List<NetworkPolicyPeer> visitors(Access access) {
         List<NetworkPolicyPeer> peers = new ArrayList<>(List.of(peer(name), everythingOf(SystemNames.NAMESPACE)));
         access.from().forEach(each -> peers.add(peer(each)));
@@ -95,7 +95,7 @@ public final class AccessBlueprint {
         return new NetworkPolicyEgressRuleBuilder().withTo(peers).build();
     }
 
-    /** Where the DNS server is a pod. */
+    /** Allows DNS in clusters whose DNS server is a pod. */
     private static NetworkPolicyEgressRule dns() {
         return new NetworkPolicyEgressRuleBuilder()
                 .withTo(everythingOf(DNS_NAMESPACE))
@@ -105,7 +105,7 @@ public final class AccessBlueprint {
                 .build();
     }
 
-    /** @param written {@code shop}, {@code team/shop}, {@code team/*} or {@code *} */
+    /** Parses {@code shop}, {@code team/shop}, {@code team/*} or {@code *}. */
     private NetworkPolicyPeer peer(String written) {
         int slash = written.indexOf('/');
         String which = written.substring(slash + 1);

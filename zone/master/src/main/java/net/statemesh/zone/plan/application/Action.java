@@ -3,23 +3,22 @@ package net.statemesh.zone.plan.application;
 
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** One thing to do for an application. */
+/** An action on one of an application's pods. */
 public sealed interface Action {
-    /** One of {@link net.statemesh.api.Reason}: recorded as an event. */
+    /** Returns the Event's {@link net.statemesh.api.Reason}. */
     String reason();
 
-    /** Make this pod. */
+    /** Creates a pod. */
     record Create(Pod pod, String reason) implements Action {}
 
-    /** Send this pod no new requests; it is ended later. With the uid that it must still have. */
+    /** Stops new requests to the pod with this UID, before its deletion. */
     record Drain(String name, String uid, String reason, String message) implements Action {}
 
     /**
-     * End the pod with this name, if it is still the one with this uid.
+     * Deletes the pod with this name and UID.
      *
-     * @param nobodyLeftToEndIt whether its node is gone or dead, so that the object is removed without waiting for an agent;
-     *     one that comes back ends what the API does not know
-     * @param message for people
+     * @param nobodyLeftToEndIt whether to force the deletion because the node is gone or dead; a returning agent
+     *     stops pods that are not in the API
      */
     record End(String name, String uid, boolean nobodyLeftToEndIt, String reason, String message) implements Action {}
 }

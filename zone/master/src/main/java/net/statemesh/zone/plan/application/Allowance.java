@@ -17,17 +17,11 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.project.ProjectQuota;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a project may still reserve.
- *
- * @param cpuMillis thousandths of a core
- * @param memoryBytes bytes
- * @param pods pods
- */
+/** An amount of quota, either remaining or used. {@link Long#MAX_VALUE} means unlimited. */
 public record Allowance(long cpuMillis, long memoryBytes, long pods) {
     public static final Allowance UNLIMITED = new Allowance(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
-    /** What the quota leaves after these pods; ended ones reserve nothing. */
+    /** Returns the quota that remains after these pods. Finished pods use none. */
     public static Allowance left(@Nullable ProjectQuota quota, Collection<Pod> pods) {
         if (quota == null) {
             return UNLIMITED;
@@ -39,7 +33,6 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
                 quota.pods() == null ? Long.MAX_VALUE : quota.pods() - used.pods());
     }
 
-    /** What these pods reserve together. */
     public static Allowance used(Collection<Pod> pods) {
         List<Pod> counted =
                 pods.stream().filter(pod -> !StatusConditions.isFinished(pod)).toList();
@@ -49,13 +42,11 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
                 counted.size());
     }
 
-    /** How many more pods like this one fit. */
     int fits(Pod pod) {
         long fits = Math.min(pods, Math.min(perPod(cpuMillis, cpuMillis(pod)), perPod(memoryBytes, memoryBytes(pod))));
         return Math.clamp(fits, 0, Integer.MAX_VALUE);
     }
 
-    /** What is left, for people. */
     String describe() {
         List<String> parts = new ArrayList<>();
         if (cpuMillis != Long.MAX_VALUE) {
@@ -70,12 +61,10 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
         return String.join(", ", parts);
     }
 
-    /** Thousandths of a core that a pod reserves. */
     public static long cpuMillis(Pod pod) {
         return reserved(pod, "cpu", Quantities::cpuMillis);
     }
 
-    /** Bytes that a pod reserves. */
     public static long memoryBytes(Pod pod) {
         return reserved(pod, "memory", Quantities::bytes);
     }
@@ -85,8 +74,7 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
     }
 
     /**
-     * As Kubernetes counts: what the pod asks for as a whole, else the most that its containers ask for at one time; and what the pod
-     * itself costs.
+     * Counts as Kubernetes does: the pod-level request, or else the containers' peak request, plus the pod overhead.
      */
     private static long reserved(Pod pod, String resource, ToLongFunction<@Nullable Quantity> amount) {
         PodSpec spec = pod.getSpec();

@@ -8,17 +8,16 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Application;
 
-/** What says of an object that it is a part of an application, and goes with it. */
+/** Builds the metadata of objects that an application owns. */
 final class ApplicationParts {
     private static final String MANAGED_BY = "statemesh";
 
     private ApplicationParts() {}
 
     /**
-     * Name, labels and owner of a part.
+     * Returns the name, labels and owner reference.
      *
-     * @param id of the application
-     * @param part no other part of the same kind has it
+     * @param part a name suffix that is unique within the object's kind
      */
     static ObjectMetaBuilder metadata(Application application, String id, String part) {
         String project = application.getMetadata().getNamespace();

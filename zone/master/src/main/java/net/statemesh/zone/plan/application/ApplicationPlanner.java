@@ -24,16 +24,30 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.zone.plan.vm.VmPods;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what an application needs next. The same observation always gives the same plan. */
+/**
+ * Computes the next step of an application's rollout. It is pure: the same observation always gives the same plan, and
+ * each call uses its own instance, so any thread may call it.
+ *
+ * <p>Releases are planned first ({@link ReleasePlan}), and a rollback suppresses all pod actions. While a release
+ * command blocks a new release, the pods are planned for the serving release instead.
+ *
+ * <p>Failed, lost and fully drained replicas are then deleted. An invalid spec changes nothing else, unless it stops
+ * the application. Otherwise {@link Rollout} chooses the replicas to create and remove, separately for the stable and
+ * the canary revision. Ready replicas behind an entrypoint drain before deletion, and creation is limited by the
+ * project's quota. An application with volumes replaces its replica without overlap, except in a virtual machine's live
+ * migration.
+ *
+ * <p>The plan ends with the status, the due runs, and the time at which to plan again.
+ */
 public final class ApplicationPlanner {
-    /** Pods made in one pass; the rest follows in the next, so that one application cannot hold up the others. */
+    /** Limits the pods created per pass, so that one application cannot delay the others. */
     static final int MAX_CREATES = 50;
 
     private final Observation seen;
     private final Roster roster;
     private final List<Action> actions = new ArrayList<>();
     private final Set<String> ended = new HashSet<>();
-    // drained or ended by this plan
+    // The UIDs that this plan drains or deletes.
     private final Set<String> leaving = new HashSet<>();
     private int withheldByQuota;
     private @Nullable LiveMigration migration;
@@ -64,7 +78,7 @@ public final class ApplicationPlanner {
                 ? serving.map(seen::at).map(ApplicationPlanner::new).orElse(null)
                 : this;
         if (keeper != null && !releases.rollsBack()) {
-            // while a release command runs, the release before stays whole, also when a node dies
+            // While a release command runs, the serving release keeps its replicas, even if a node dies.
             ApplicationSpec kept = keeper.seen.application().getSpec();
             keeper.replicas(
                     kept, keeper == this ? revision : Revision.of(kept), replicas, keeper == this ? canary : null);
@@ -101,7 +115,7 @@ public final class ApplicationPlanner {
         List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
         int wanted = seen.application().wantedReplicas();
         if (!spec.volumes().isEmpty()) {
-            takeTurns(spec, revision, replicas, live, wanted);
+            recreate(spec, revision, replicas, live, wanted);
             return;
         }
         ReplicaNumbers numbers = new ReplicaNumbers(seen.pods());
@@ -124,7 +138,7 @@ public final class ApplicationPlanner {
                 numbers);
     }
 
-    /** Brings these replicas a step nearer to so many of one revision. */
+    /** Plans one rollout step towards {@code wanted} replicas of a revision. */
     private void roll(
             Application application, String revision, int wanted, List<Replica> replicas, ReplicaNumbers numbers) {
         ApplicationSpec spec = seen.application().getSpec();
@@ -136,10 +150,10 @@ public final class ApplicationPlanner {
     }
 
     /**
-     * One replica at a time can have a volume, so the old one ends before the new one comes. That of a dead node is given up at once: should the node
-     * return, the volume is no longer its own.
+     * Deletes the old replica before creating the new one, because only one can hold a volume. A replica on a dead node
+     * is deleted immediately, and has lost the volume if the node returns.
      */
-    private void takeTurns(
+    private void recreate(
             ApplicationSpec spec, String revision, List<Replica> replicas, List<Replica> live, int wanted) {
         replicas.stream()
                 .filter(replica -> roster.life(replica) == NodeLife.DEAD)
@@ -174,7 +188,7 @@ public final class ApplicationPlanner {
         return planned.isUnderWay() || !planned.endings().isEmpty();
     }
 
-    /** Requests in flight come first. */
+    /** Drains the replica first if it may have requests in flight. */
     private void remove(Rollout.Removal removal, ApplicationSpec spec) {
         Replica replica = removal.replica();
         String reason = spec.stopped() ? Reason.APPLICATION_STOPPED : removal.reason();
@@ -203,7 +217,7 @@ public final class ApplicationPlanner {
                         Duration.between(seen.now(), replica.drainingSince().plusSeconds(spec.drainSeconds())));
     }
 
-    /** What a dead node had is given up when others serve in its place, not before: the node may return with it. */
+    /** Keeps a dead node's current replicas until their replacements serve, because the node may return. */
     private void endReplaced(List<Replica> replicas, int wanted, String revision) {
         long serving = replicas.stream()
                 .filter(replica -> replica.ready() && replica.revision().equals(revision))
@@ -230,7 +244,7 @@ public final class ApplicationPlanner {
                     replica.uid(),
                     roster.nobodyIsLeft(replica),
                     reason,
-                    "ended replica " + replica.name() + where(replica) + ": " + why));
+                    "deleted replica " + replica.name() + where(replica) + ": " + why));
         }
     }
 
@@ -268,7 +282,7 @@ public final class ApplicationPlanner {
         return new PodBlueprint(application, seen.id(), revision, host);
     }
 
-    /** Time alone changes a plan when a pause, a drain or a release's deadline ends, or a container has run long enough to be judged. */
+    /** Returns the time until the plan could change without an event, for example when a drain or deadline expires. */
     private @Nullable Duration recheckAfter(List<Replica> replicas, ReleasePlan releases, Timetable timetable) {
         boolean starting = replicas.stream()
                 .anyMatch(replica -> replica.state() == ReplicaState.NOT_READY

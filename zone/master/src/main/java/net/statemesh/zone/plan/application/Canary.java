@@ -5,14 +5,13 @@ import java.util.Optional;
 import net.statemesh.api.application.Release;
 
 /**
- * A new release that runs beside the one that serves, with a share of the requests. That one stays whole, so that going back takes no time.
- *
- * @param stable the release that serves
+ * A new release that gets a share of the requests. The stable release keeps all its replicas, so that a rollback is
+ * immediate.
  */
 record Canary(Release stable, int percent, int replicas) {
     private static final int WHOLE = 100;
 
-    /** Empty unless a share is set, and the wanted revision is another than the one that has served last. */
+    /** Returns empty unless a canary percentage is set and the serving release has another revision. */
     static Optional<Canary> of(Observation seen, Optional<Release> serving, String revision) {
         Integer percent = seen.application().getSpec().canaryPercent();
         int wanted = seen.application().wantedReplicas();

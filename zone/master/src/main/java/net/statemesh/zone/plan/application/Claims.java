@@ -19,22 +19,26 @@ import net.statemesh.api.validation.Violation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who comes first where several applications want the same: a host, or a place within a project's quota. Whoever holds it keeps it; among
- * those that do not, the oldest comes first.
+ * Decides between applications that compete for a host or for a project's application quota. The current holder wins,
+ * and otherwise the oldest.
  */
 public final class Claims implements HostOwners {
     private static final Comparator<Application> BY_AGE = Comparator.comparing(
             application -> Objects.requireNonNullElse(application.getMetadata().getCreationTimestamp(), ""));
     private static final Comparator<Application> OLDEST_FIRST = BY_AGE.thenComparing(
             application -> Objects.requireNonNullElse(application.getMetadata().getUid(), ""));
-    /** As routers decide. */
+    /** The order that routers use. */
     private static final Comparator<Application> OLDEST_ROUTE_FIRST =
             BY_AGE.thenComparing(application -> application.getMetadata().getName());
 
     private final Application asking;
     private final Collection<Application> all;
 
-    /** @param all every application of the zone */
+    /**
+     * Creates the claims of {@code asking}.
+     *
+     * @param all must include all its competitors
+     */
     public Claims(Application asking, Collection<Application> all) {
         this.asking = asking;
         this.all = all;
@@ -59,7 +63,7 @@ public final class Claims implements HostOwners {
         return ObjectServerNames.isReservedAgainst(project(asking), host);
     }
 
-    /** Routers lead to the oldest, whoever had the path before. */
+    /** Routers choose the oldest application, regardless of which had the path before. */
     @Override
     public Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return all.stream()
@@ -72,7 +76,7 @@ public final class Claims implements HostOwners {
                 .map(other -> other.getMetadata().getName());
     }
 
-    /** Why the project's quota has no place for this application; empty when it has. */
+    /** Returns a violation if the project's application quota is used up. */
     public Optional<Violation> outsideQuota(@Nullable ProjectQuota quota) {
         if (quota == null || quota.applications() == null) {
             return Optional.empty();

@@ -26,12 +26,15 @@ import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.ProbeSpec;
 import org.jspecify.annotations.Nullable;
 
-/** From a container that a customer describes to a container of a pod. */
+/** Converts an application's container spec to a pod's container. */
 final class ContainerBlueprint {
-    /** Of the runtime's defaults: raw packets could forge a neighbour's address, and nobody makes devices or audit records. */
+    /**
+     * Default capabilities that are dropped. Raw packets could spoof a neighbour's address, and the others are not
+     * needed.
+     */
     private static final List<String> UNNEEDED_CAPABILITIES = List.of("NET_RAW", "MKNOD", "AUDIT_WRITE");
 
-    /** How often a port behind an entrypoint is tried when the customer gave no readiness probe. */
+    /** The period of the default readiness probe. */
     static final int DEFAULT_PROBE_PERIOD_SECONDS = 2;
 
     private final String host;
@@ -39,8 +42,9 @@ final class ContainerBlueprint {
     private final List<VolumeMount> mounts;
 
     /**
+     * Creates the blueprint.
+     *
      * @param host the application's generated host
-     * @param entrypointPorts ports that requests are routed to
      */
     ContainerBlueprint(String host, Set<Integer> entrypointPorts, List<VolumeMount> mounts) {
         this.mounts = mounts;
@@ -132,7 +136,7 @@ final class ContainerBlueprint {
                 .build();
     }
 
-    /** Without a probe of the customer's own, a port that requests are routed to must at least accept connections. */
+    /** Defaults to a TCP probe of the first entrypoint port. */
     private @Nullable Probe readiness(ContainerSpec spec) {
         if (spec.readinessProbe() != null) {
             return probe(spec.readinessProbe());

@@ -15,7 +15,7 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from a pod's status why it does not serve, in words for its owner. */
+/** Explains from a pod's status why it is not ready. */
 public final class Diagnosis {
     private static final Set<String> PULL_FAILURES = Set.of(
             "ErrImagePull",
@@ -28,7 +28,7 @@ public final class Diagnosis {
             Set.of("CreateContainerConfigError", "CreateContainerError", "RunContainerError", "StartError");
     private static final String CRASH_BACK_OFF = "CrashLoopBackOff";
     private static final String OOM_KILLED = "OOMKilled";
-    private static final int MAX_WORDS_LENGTH = 1500;
+    private static final int MAX_MESSAGE_LENGTH = 1500;
 
     private Diagnosis() {}
 
@@ -106,7 +106,7 @@ public final class Diagnosis {
         return Optional.empty();
     }
 
-    /** An init container that ended well did what it should; any other container should not have ended. */
+    /** Only an init container may exit, and only with code 0. */
     private static boolean failed(Pod pod, ContainerStatus status, ContainerStateTerminated terminated) {
         boolean init = pod.getStatus().getInitContainerStatuses().contains(status);
         return !init || exitCode(terminated) != 0;
@@ -129,7 +129,7 @@ public final class Diagnosis {
                 .orElse(null);
     }
 
-    /** Containers fall back to the end of their log as termination message, so this is what they said last. */
+    /** Formats the termination message, which falls back to the tail of the log. */
     private static String lastLines(@Nullable String message) {
         return message == null || message.isBlank() ? "" : ". Its last output: " + words(message, "");
     }
@@ -143,6 +143,6 @@ public final class Diagnosis {
             return otherwise;
         }
         String text = message.strip();
-        return text.length() <= MAX_WORDS_LENGTH ? text : "…" + text.substring(text.length() - MAX_WORDS_LENGTH);
+        return text.length() <= MAX_MESSAGE_LENGTH ? text : "…" + text.substring(text.length() - MAX_MESSAGE_LENGTH);
     }
 }

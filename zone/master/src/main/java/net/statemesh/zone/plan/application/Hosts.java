@@ -6,9 +6,9 @@ import java.util.Objects;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Entrypoint;
 
-/** Names that an application answers to, and the addresses to open in a browser. */
+/** The host names and URLs in an application's status. */
 record Hosts(List<String> names, List<String> urls) {
-    /** @param granted whether the application holds what it asks for */
+    /** Computes them from the spec, or keeps the previous ones unless {@code granted}. */
     static Hosts of(Observation seen, boolean granted) {
         if (!granted) {
             return seen.application().getStatus() == null

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import java.util.List;
 import net.statemesh.api.application.ReleaseFailure;
 
-/** The end of a container's output. Containers fall back to it as their termination message, so every kubelet hands it on. */
+/** Extracts the tail of a container's output, which every kubelet reports as the fallback termination message. */
 public final class LastWords {
     private LastWords() {}
 
@@ -13,7 +13,10 @@ public final class LastWords {
         return terminated.getMessage() == null ? List.of() : lines(terminated.getMessage());
     }
 
-    /** At most {@value ReleaseFailure#MAX_LOG_LINES} lines, the last ones, each cut to {@value ReleaseFailure#MAX_LOG_LINE_LENGTH}. */
+    /**
+     * Returns the last {@value ReleaseFailure#MAX_LOG_LINES} lines, each cut to
+     * {@value ReleaseFailure#MAX_LOG_LINE_LENGTH} characters.
+     */
     public static List<String> lines(String output) {
         List<String> lines = output.strip().lines().map(LastWords::cut).toList();
         return List.copyOf(lines.subList(Math.max(0, lines.size() - ReleaseFailure.MAX_LOG_LINES), lines.size()));

@@ -32,7 +32,7 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.files.FileSystemNames;
 import org.jspecify.annotations.Nullable;
 
-/** From the volumes, files, secrets and scratch folders of an application to those of its pods, and to the objects that they name. */
+/** Converts an application's volumes, files, secrets and scratch folders to pod volumes, claims and a ConfigMap. */
 public final class MountBlueprint {
     private static final int OCTAL = 8;
 
@@ -93,7 +93,7 @@ public final class MountBlueprint {
         return mounts;
     }
 
-    /** Without an owner: it outlives the application. */
+    /** Builds a claim without an owner, so that it outlives the application. */
     public PersistentVolumeClaim claim(Mounts.Volume volume) {
         ObjectMeta owner = application.getMetadata();
         return new PersistentVolumeClaimBuilder()
@@ -128,7 +128,7 @@ public final class MountBlueprint {
                 .build();
     }
 
-    /** The application's files, and of the earlier ones those that replicas still show. */
+    /** Builds the ConfigMap with the current files and the earlier ones that replicas still mount. */
     public ConfigMap files(Map<String, String> earlier, List<Pod> replicas) {
         Map<String, String> content = new TreeMap<>(earlier);
         content.keySet()
@@ -149,7 +149,7 @@ public final class MountBlueprint {
                 .build();
     }
 
-    /** For nodes that fit one of its own terms, and one of these. */
+    /** Restricts the pod to nodes that also match one of the given terms. */
     public static PodSpec confined(PodSpec pod, List<NodeSelectorTerm> reach) {
         var required = pod.edit()
                 .editOrNewAffinity()
@@ -171,7 +171,7 @@ public final class MountBlueprint {
                 .build();
     }
 
-    /** A file that is not live goes by its content, so that replicas of an earlier release keep theirs. */
+    /** Keys a non-live file by its content, so that replicas of an earlier release keep their version. */
     private static String key(Mounts.File file) {
         return (file.live() ? "live-" : "file-")
                 + UUID.nameUUIDFromBytes(file.live() ? file.path().getBytes(StandardCharsets.UTF_8) : file.bytes());

@@ -13,11 +13,10 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.application.Requirements;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Requirements} as node selector and node affinity, so that any Kubernetes scheduler would honour them. */
+/** Converts {@link Requirements} to a node selector and node affinity, which any Kubernetes scheduler honours. */
 final class NodeDemands {
     private NodeDemands() {}
 
-    /** Labels that must be equal. */
     static Map<String, String> selector(Requirements requirements) {
         Map<String, String> selector = new LinkedHashMap<>();
         if (requirements.region() != null) {
@@ -36,7 +35,7 @@ final class NodeDemands {
         return selector;
     }
 
-    /** Labels with several acceptable values, and numbers; absent when there are none. */
+    /** Returns the set-based and numeric requirements, or null if there are none. */
     static @Nullable NodeAffinity affinity(Requirements requirements) {
         List<NodeSelectorRequirement> expressions = new ArrayList<>();
         if (!requirements.nodeClasses().isEmpty()) {

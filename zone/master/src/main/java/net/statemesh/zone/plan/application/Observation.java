@@ -14,18 +14,16 @@ import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.Violation;
 
 /**
- * Everything that the planner looks at.
+ * The complete input of the planner.
  *
- * @param id of the application, given once
- * @param pods all pods that the application owns, also ended ones
- * @param releases all releases that the application owns, in any order
- * @param runs those that the master has started for it
- * @param violations why the spec cannot be accepted; empty when it can
- * @param nodes what each node is now, by name
- * @param drainedBy who wants all replicas moved away from the node of this name; empty: nobody
- * @param refusal what the API server said when it refused a replica just now; empty when it did not
- * @param actor who acts, for conditions
- * @param watchingSince when this master began to look: what happened before, it cannot judge
+ * @param pods all pods that the application owns, including finished ones
+ * @param releases its releases, in any order
+ * @param runs the runs that the master started for it
+ * @param violations why the spec is invalid
+ * @param drainedBy returns the actor that drains a node, if any
+ * @param refusal the API server's message if it has just rejected a pod, or else empty
+ * @param actor the actor in conditions
+ * @param watchingSince when this master started observing; earlier time does not count towards deadlines
  */
 public record Observation(
         Application application,
@@ -42,7 +40,6 @@ public record Observation(
         Instant watchingSince,
         Instant now,
         List<Run> runs) {
-    /** Of an application without runs. */
     public Observation(
             Application application,
             String id,
@@ -74,7 +71,7 @@ public record Observation(
                 List.of());
     }
 
-    /** As if the application had the spec of this release. */
+    /** Returns this observation with the release's spec. */
     Observation at(Release release) {
         Application earlier = new Application();
         earlier.setMetadata(application.getMetadata());

@@ -22,13 +22,13 @@ import net.statemesh.api.application.Placement.Neighbour;
 import net.statemesh.api.application.Placement.Rule;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Placement} as pod affinity and topology spread, so that any Kubernetes scheduler would honour it; gangs have no such field. */
+/** Converts {@link Placement} to pod affinity and topology spread, which any Kubernetes scheduler honours. */
 final class PlacementDemands {
     private static final int WEIGHT = 100;
 
     private PlacementDemands() {}
 
-    /** What Kubernetes has no field for. */
+    /** Returns the GPU and gang settings, which have no pod field. */
     static Map<String, String> annotations(ApplicationSpec spec) {
         Map<String, String> annotations = new LinkedHashMap<>();
         if (spec.requirements() != null && spec.requirements().gpus() > 0) {
@@ -43,7 +43,6 @@ final class PlacementDemands {
         return annotations;
     }
 
-    /** Absent when there is nothing to say. */
     static @Nullable Affinity affinity(@Nullable NodeAffinity nodes, Placement placement) {
         if (nodes == null && placement.near().isEmpty() && placement.apart().isEmpty()) {
             return null;

@@ -8,12 +8,12 @@ import net.statemesh.api.run.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from one look at an application.
+ * The result of planning an application.
  *
- * @param releases to be done first, in this order
- * @param rollsBack whether the releases replace the spec, so that status and replicas wait for the next look
- * @param recheckAfter when to look again although nothing changed; absent: only on a change
- * @param runs to be made
+ * @param releases applied first, in order
+ * @param rollsBack whether the spec is being replaced, so that pods and status wait for the next pass
+ * @param recheckAfter when to plan again without a change, or null for never
+ * @param runs the runs to create
  */
 public record Plan(
         List<Action> actions,
@@ -22,7 +22,6 @@ public record Plan(
         ApplicationStatus status,
         @Nullable Duration recheckAfter,
         List<Run> runs) {
-    /** One that starts no run. */
     public Plan(
             List<Action> actions,
             List<ReleaseAction> releases,

@@ -31,16 +31,16 @@ import net.statemesh.api.application.Requirements;
 import net.statemesh.zone.plan.vm.MigrationPods;
 import net.statemesh.zone.plan.vm.VmPods;
 
-/** From an application to one of its pods; the same every time but for the name. */
+/** Builds an application's pods, which differ only in their names. */
 public final class PodBlueprint {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** RFC 1123. */
     private static final int MAX_HOST_NAME = 63;
     /**
-     * Kubernetes taints a node that it does not hear, and ends what runs there five minutes later, unless pods say otherwise. Replicas go
-     * on for as long as master, API server or links are away; when their node is lost, the master replaces them.
+     * Without these tolerations, Kubernetes evicts pods from an unreachable node after five minutes. Replicas must
+     * survive control plane and network outages, and the master replaces them if their node is lost.
      */
-    private static final List<Toleration> STAYS = Stream.of(
+    private static final List<Toleration> TOLERATIONS = Stream.of(
                     "node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
             .map(taint -> new TolerationBuilder()
                     .withKey(taint)
@@ -61,7 +61,7 @@ public final class PodBlueprint {
         this.host = host;
     }
 
-    /** What any pod of this application has, also one that is no replica. */
+    /** Returns the pod spec that the application's replicas and runs share. */
     public static PodSpec podSpec(Application application, String id, ZoneSettings zone) {
         String host = id.isEmpty()
                 ? ""
@@ -69,7 +69,7 @@ public final class PodBlueprint {
         return new PodBlueprint(application, id, "", host).podSpec(application.getSpec());
     }
 
-    /** @param number no other pod of this application has it */
+    /** Builds a replica whose number must be unique in the application. */
     Pod pod(int number) {
         return pod(Integer.toString(number));
     }
@@ -94,7 +94,7 @@ public final class PodBlueprint {
                         .build())
                 .withSpec(VmPods.adapt(application, podSpec(spec)))
                 .editSpec()
-                // with both, the replica has a name of its own below that of the application's Service
+                // A hostname and a subdomain give the replica a DNS name below the application's Service.
                 .withHostname(metadata.getName().length() <= MAX_HOST_NAME ? metadata.getName() : null)
                 .withSubdomain(application.getMetadata().getName())
                 .endSpec()
@@ -126,7 +126,7 @@ public final class PodBlueprint {
                 .withVolumes(mounts.volumes())
                 .withSchedulerName(SystemNames.SCHEDULER)
                 .withRestartPolicy("Always")
-                .withTolerations(STAYS)
+                .withTolerations(TOLERATIONS)
                 .withTerminationGracePeriodSeconds(
                         spec.terminationGracePeriodSeconds().longValue())
                 .withAutomountServiceAccountToken(false)

@@ -16,14 +16,18 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
-/** Why a container that runs is not ready. */
+/** Explains why a running container is not ready. */
 final class Readiness {
-    /** A container that runs so long and still does not answer is reported; before, it gets time to start. */
+    /** How long a container may run unready before it is reported. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private Readiness() {}
 
-    /** @param starting how long a container may take until it answers; only then is its silence lasting */
+    /**
+     * Diagnoses the first unready container.
+     *
+     * @param starting the startup time after which the problem counts as lasting
+     */
     static Optional<Trouble> trouble(Pod pod, Instant now, Duration starting) {
         if (pod.getStatus() == null) {
             return Optional.empty();

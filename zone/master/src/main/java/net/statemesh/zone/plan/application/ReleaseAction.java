@@ -5,17 +5,17 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseStatus;
 
-/** One thing to do about the releases of an application. */
+/** An action on an application's releases. */
 public sealed interface ReleaseAction {
-    /** Keep a spec that was accepted. */
+    /** Creates the release of an accepted spec. */
     record Keep(Release release) implements ReleaseAction {}
 
-    /** Write down how a release fares. */
+    /** Writes a release's status. */
     record Report(Release release, ReleaseStatus status) implements ReleaseAction {}
 
-    /** Give the application the spec of {@code to} again, because {@code from} failed. */
+    /** Restores the spec of {@code to}, because {@code from} failed. */
     record RollBack(Release from, Release to, ReleaseFailure failure) implements ReleaseAction {}
 
-    /** Delete a release that is too old. */
+    /** Deletes an old release. */
     record Forget(Release release) implements ReleaseAction {}
 }

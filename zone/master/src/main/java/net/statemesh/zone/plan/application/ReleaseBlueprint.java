@@ -18,13 +18,13 @@ import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
-/** From an application to the release that keeps its spec. */
+/** Builds the Release that stores an application's spec. */
 final class ReleaseBlueprint {
     private static final Set<String> OPERATED = Set.of("f:replicas", "f:stopped");
 
     private ReleaseBlueprint() {}
 
-    /** Two masters that both see a new spec give it the same name, so that only one of them makes it. */
+    /** The name is deterministic, so two masters cannot both create the release. */
     static Release release(Observation seen, long number, String revision) {
         Application application = seen.application();
         Release release = new Release();
@@ -41,7 +41,10 @@ final class ReleaseBlueprint {
         return release;
     }
 
-    /** Whoever last wrote a field of the spec that is part of a release; for the command line, the user it worked for. */
+    /**
+     * Returns the annotated author, or else the field manager that last changed a released field. For the CLI, it
+     * returns the user.
+     */
     private static @Nullable String changedBy(ObjectMeta metadata) {
         String author = Objects.requireNonNullElse(metadata.getAnnotations(), Map.<String, String>of())
                 .get(Annotations.AUTHOR);

@@ -13,11 +13,11 @@ import net.statemesh.api.run.RunStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an application's release command still keeps the replicas of its newest release from starting.
+ * The state of the release command, which must succeed before a new release's replicas start.
  *
- * @param obstacle why it does; absent when it does not
- * @param start the run that is to be made now
- * @param passedAt when the command ended well
+ * @param obstacle why the replicas cannot start yet, or null
+ * @param start the run to create now
+ * @param passedAt when the command succeeded
  */
 record ReleaseCommand(
         @Nullable Trouble obstacle,
@@ -25,7 +25,7 @@ record ReleaseCommand(
         @Nullable Instant passedAt) {
     private static final ReleaseCommand NONE = new ReleaseCommand(null, null, null);
 
-    /** @param replicas all of them; where one has this revision, the command has had its turn */
+    /** Computes the state. The command is not started if a live replica already has this revision. */
     static ReleaseCommand of(Observation seen, List<Replica> replicas, String revision) {
         Task task = seen.application().getSpec().releaseCommand();
         if (task == null
@@ -52,7 +52,7 @@ record ReleaseCommand(
                 .anyMatch(replica -> replica.live() && replica.revision().equals(revision))) {
             return NONE;
         }
-        // two migrations at once are the one thing that none of them expects
+        // Release commands often migrate a database, and must not run concurrently.
         return runs.stream()
                 .filter(run -> !run.state().phase().isOver())
                 .findFirst()

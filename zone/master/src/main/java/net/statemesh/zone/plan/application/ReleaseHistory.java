@@ -14,9 +14,9 @@ import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReleaseStatus;
 import org.jspecify.annotations.Nullable;
 
-/** The releases of one application that are kept, oldest first. */
+/** The stored releases of one application, oldest first. */
 final class ReleaseHistory {
-    /** Older ones are deleted, except those that serve or could be rolled back to. */
+    /** Older releases are deleted, except the current one and its rollback target. */
     static final int MAX_KEPT = 20;
 
     private final List<Release> releases;
@@ -27,7 +27,7 @@ final class ReleaseHistory {
                 .toList();
     }
 
-    /** What makes a release another one: how many replicas run, whether any, and a canary's share are operated and not released. */
+    /** Normalizes the operational fields, whose changes do not create a release. */
     static ApplicationSpec content(ApplicationSpec spec) {
         return spec.toBuilder()
                 .replicas(1)
@@ -62,8 +62,8 @@ final class ReleaseHistory {
     }
 
     /**
-     * The release that a spec belongs to; empty when it is a new one. A rollback writes the spec before the status, and a new release
-     * is kept before the status names it: both are recognised.
+     * Returns the release of a spec, or empty for a new spec. It allows for a status that does not show a rollback or a
+     * new release yet.
      */
     Optional<Release> of(ApplicationSpec spec, @Nullable CurrentRelease said) {
         Optional<Release> current = said == null ? Optional.empty() : numbered(said.number());
@@ -75,7 +75,7 @@ final class ReleaseHistory {
                         .filter(release -> hasContent(release, spec)));
     }
 
-    /** The release of the application's spec; empty while that is not kept. */
+    /** Returns the release of the application's spec, or empty if it is not stored yet. */
     Optional<Release> current(Application application) {
         return of(
                 application.getSpec(),
@@ -83,9 +83,9 @@ final class ReleaseHistory {
     }
 
     /**
-     * The release that is in force: the last one that served, or the current one of an application that wants no replicas to show it by.
+     * Returns the release in force: the last that served, or the current one if the application wants no replicas.
      *
-     * @param isHeld whether the current one waits for its release command
+     * @param isHeld whether the current release waits for its release command
      */
     Optional<Release> serving(Application application, boolean isHeld) {
         return current(application)
@@ -100,7 +100,7 @@ final class ReleaseHistory {
         return 1 + Math.max(kept, said == null ? 0 : said.number());
     }
 
-    /** The latest one that served with other pods than {@code release}. */
+    /** Returns the latest release that served with another revision. */
     Optional<Release> fallback(Release release) {
         return releases.reversed().stream()
                 .filter(ReleaseHistory::served)
@@ -111,7 +111,7 @@ final class ReleaseHistory {
                 .findFirst();
     }
 
-    /** Those beyond {@link #MAX_KEPT} that nobody needs any more. */
+    /** Returns the releases to delete. */
     List<Release> surplus(Release current) {
         List<Long> needed = Stream.concat(Stream.of(current), fallback(current).stream())
                 .map(release -> release.getSpec().number())

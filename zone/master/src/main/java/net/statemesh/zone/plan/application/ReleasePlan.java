@@ -20,11 +20,12 @@ import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of an application's releases: each accepted spec is kept once, the one that fails gives way to the last that served.
+ * Plans an application's releases. Each accepted spec is stored once, and a failed release is rolled back to the last
+ * that served.
  *
- * @param current what the application's status is to say; absent before the first accepted spec
- * @param rollsBack whether the spec is about to be replaced, so that nothing else is to be done for it
- * @param recheckAfter when time alone changes this plan; absent: never
+ * @param current the release for the application's status, or null before the first accepted spec
+ * @param rollsBack whether the spec is about to be replaced, so that nothing else should be done
+ * @param recheckAfter when to plan again without a change, or null for never
  */
 record ReleasePlan(
         List<ReleaseAction> actions,
@@ -33,8 +34,9 @@ record ReleasePlan(
         @Nullable Duration recheckAfter) {
 
     /**
-     * @param replicas all of them
-     * @param isCanary whether the release is to stay beside the one that serves
+     * Computes the plan.
+     *
+     * @param isCanary whether the release stays beside the serving one
      */
     static ReleasePlan of(
             Observation seen, List<Replica> replicas, String revision, ReleaseCommand command, boolean isCanary) {
@@ -50,11 +52,11 @@ record ReleasePlan(
         if (known.isEmpty()) {
             actions.add(new ReleaseAction.Keep(release));
         }
-        return new Judgement(seen, history, release, replicas, command).plan(actions, isCanary);
+        return new Evaluation(seen, history, release, replicas, command).plan(actions, isCanary);
     }
 
-    /** Of one release that is there, or about to be. */
-    private static final class Judgement {
+    /** Evaluates the release of the current spec, which may not be stored yet. */
+    private static final class Evaluation {
         private final Observation seen;
         private final ReleaseHistory history;
         private final Release release;
@@ -64,7 +66,7 @@ record ReleasePlan(
         private final boolean othersRun;
         private final ReleaseCommand command;
 
-        Judgement(
+        Evaluation(
                 Observation seen,
                 ReleaseHistory history,
                 Release release,
@@ -94,7 +96,7 @@ record ReleasePlan(
                             ? Optional.empty()
                             : history.fallback(release).filter(this::keepsGuards);
             if (fallback.isPresent() && command.holds()) {
-                // it has a time limit of its own
+                // The command has its own timeout.
                 return command.hasFailed() && next.failure() != null
                         ? rollBack(actions, next, next.failure().rolledBack(number(fallback.get())), fallback.get())
                         : steady(actions, next, number(fallback.get()), null);
@@ -118,7 +120,7 @@ record ReleasePlan(
                     .isEmpty();
         }
 
-        /** The spec was not put back yet when the master ended. */
+        /** Completes a rollback that was recorded before the spec was restored. */
         private ReleasePlan unfinishedRollback(List<ReleaseAction> actions) {
             ReleaseFailure failure = Objects.requireNonNull(before.failure());
             Optional<Release> to = history.numbered(failure.rolledBackTo());
@@ -171,9 +173,9 @@ record ReleasePlan(
             int ready = (int) updated.stream().filter(Replica::ready).count();
             boolean complete = wanted > 0 && ready >= wanted && !othersRun && !isCanary;
             String servedAt =
-                    before.servedAt() != null ? before.servedAt() : complete || hasPodsOfAServedOne() ? now : null;
+                    before.servedAt() != null ? before.servedAt() : complete || sharesServedRevision() ? now : null;
             boolean progress = servedAt == null && ready > before.readyReplicas();
-            // the time for the rest of its rollout begins now
+            // Promoting a canary restarts the progress deadline.
             boolean isPromoted = !isCanary
                     && seen.application().getStatus() != null
                     && seen.application().getStatus().canaryPercent() != null;
@@ -185,7 +187,7 @@ record ReleasePlan(
                     servedAt == null ? failure() : null);
         }
 
-        /** The time that replicas have begins when the release command has ended. */
+        /** The progress deadline starts when the release command succeeds. */
         private @Nullable String progressedAt() {
             Instant passed = command.passedAt();
             return passed != null
@@ -194,8 +196,8 @@ record ReleasePlan(
                     : before.progressedAt();
         }
 
-        /** A change of routes alone rolls nothing out. */
-        private boolean hasPodsOfAServedOne() {
+        /** A release that keeps the serving revision, such as a route change, needs no rollout. */
+        private boolean sharesServedRevision() {
             CurrentRelease said = seen.application().getStatus() == null
                     ? null
                     : seen.application().getStatus().release();
@@ -208,7 +210,7 @@ record ReleasePlan(
                             .isPresent();
         }
 
-        /** Stays while its reason does, so that its time is that of the first sight. */
+        /** Keeps a failure while its reason is unchanged, so that its time is the first occurrence. */
         private @Nullable ReleaseFailure failure() {
             Optional<Replica> worst = updated.stream()
                     .filter(replica ->

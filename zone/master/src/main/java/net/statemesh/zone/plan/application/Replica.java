@@ -6,12 +6,11 @@ import net.statemesh.api.application.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pod of an application or a workload as planners see it.
+ * A planner's view of one pod of an application or workload.
  *
- * @param node absent until it has one
- * @param drainingSince when it was taken out of routing to be ended; absent: never, or it is being ended already
- * @param finishedAt when it ended for good; absent while it has not
- * @param trouble why it is not ready; absent when it is, or just needs time
+ * @param drainingSince when routing to it stopped; null if it is not draining or is already being deleted
+ * @param finishedAt when it terminated permanently
+ * @param trouble why it is not ready; null if it is ready or only needs time
  */
 public record Replica(
         String name,
@@ -29,7 +28,7 @@ public record Replica(
         return state == ReplicaState.READY;
     }
 
-    /** Still counts as one of the wanted: neither on its way out nor at its end. */
+    /** Returns whether it is neither stopping nor failed. */
     public boolean live() {
         return state != ReplicaState.STOPPING && state != ReplicaState.FAILED;
     }

@@ -5,16 +5,16 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
 
 /**
- * The numbers at the ends of replicas' names: one more than the highest there is. Two masters that look at the same replicas choose the
- * same name for the next one, so that the API server makes it once, whoever asks and however late. A number comes again when its replica
- * and all later ones are gone.
+ * Numbers each new replica one above the highest existing number. Two masters that see the same replicas therefore
+ * choose the same name, and the API server creates the pod once. A number is reused once its replica and all later ones
+ * are gone.
  */
 final class ReplicaNumbers {
     private static final int NONE = -1;
 
     private int last;
 
-    /** @param replicas all pods of the application, also ended ones */
+    /** Starts from all pods of the application, including finished ones. */
     ReplicaNumbers(Collection<Pod> replicas) {
         last = replicas.stream()
                 .map(pod -> pod.getMetadata().getName())
@@ -27,7 +27,7 @@ final class ReplicaNumbers {
         return ++last;
     }
 
-    /** Names without a number were given by somebody else. */
+    /** Ignores names without a number, which the master did not choose. */
     private static int number(String name) {
         String end = name.substring(name.lastIndexOf('-') + 1);
         return end.matches("\\d{1,9}") ? Integer.parseInt(end) : NONE;

@@ -22,14 +22,14 @@ import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.node.NodeLife;
 import org.jspecify.annotations.Nullable;
 
-/** From pods to {@link Replica}s. */
+/** Converts pods to {@link Replica}s. */
 final class Replicas {
     private Replicas() {}
 
     /**
-     * In the order of their names, so that the same input gives the same plan.
+     * Sorts by name, so that plans are deterministic.
      *
-     * @param starting how long a container may take until it answers
+     * @param starting how long a container may take to become ready
      */
     static List<Replica> of(List<Pod> pods, Function<String, NodeLife> nodes, Instant now, Duration starting) {
         return pods.stream()
@@ -104,7 +104,7 @@ final class Replicas {
         return annotation(pod, Annotations.DRAINING_SINCE) != null;
     }
 
-    /** A time that nobody can read has passed: the replica is ended rather than kept for ever. */
+    /** Treats a malformed time as long past, so that the replica does not drain forever. */
     private static @Nullable Instant drainingSince(Pod pod, Instant now) {
         try {
             return isDraining(pod) ? instant(annotation(pod, Annotations.DRAINING_SINCE), now) : null;
@@ -127,7 +127,7 @@ final class Replicas {
                                 status.getState() != null && status.getState().getRunning() != null);
     }
 
-    /** Latest end of a container, else when the Ready condition last changed, else now. */
+    /** Returns the last container exit, or else the last Ready transition, or else the creation time. */
     private static @Nullable Instant finishedAt(Pod pod, Instant now) {
         if (!StatusConditions.isFinished(pod)) {
             return null;

@@ -14,14 +14,12 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Priority;
 
 /**
- * The hash that tells pods of different specs apart.
+ * The hash that distinguishes the pods of different specs.
  *
- * <p>It covers what the customer wrote about the pods, not the pods we make of it: a newer master that builds pods differently
- * replaces none. Replicas, entrypoints, strategy, the stopped flag, and how long draining and
- * a rollout may take are left out because they change no pod.
+ * <p>It covers the spec's pod fields rather than the generated pods, so upgrading the master replaces no replicas. The
+ * replica count, entrypoints, strategy, stopped flag, drain time and progress deadline are excluded.
  */
 public final class Revision {
-    /** Characters of a revision; part of every pod's name. */
     static final int LENGTH = 5;
 
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
@@ -45,7 +43,7 @@ public final class Revision {
             relevant.add(spec.placement() == null ? "" : spec.placement());
             relevant.add(spec.priority());
         }
-        // a volume grows, and a live file changes, under the replica that runs
+        // Resizing a volume or changing a live file does not replace the replica.
         spec.volumes().forEach(volume -> relevant.add(List.of(volume.claim(""), volume.path())));
         spec.files()
                 .forEach(file ->

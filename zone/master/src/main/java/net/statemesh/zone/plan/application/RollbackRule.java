@@ -16,12 +16,12 @@ import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
-/** When a release that has not served yet has failed. One that served once is never rolled back. */
+/** Decides whether a release that has not served yet has failed. A release that has served is never rolled back. */
 final class RollbackRule {
-    /** Containers may end once while they start, for example because what they need is not there yet. */
+    /** A container may exit once during startup, for example while a dependency is unavailable. */
     static final int FORGIVEN_CRASHES = 1;
-    /** A registry or a secret may be away for so long. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** How long a registry or Secret may be unavailable. */
+    static final Duration START_FAILURE_GRACE = Duration.ofSeconds(10);
 
     private static final Set<String> CRASHES = Set.of(Reason.CRASH_LOOPING, Reason.OUT_OF_MEMORY);
     private static final Set<String> NEVER_STARTED =
@@ -33,9 +33,10 @@ final class RollbackRule {
     private final boolean hasDeadline;
 
     /**
-     * @param status of the release as it is now
-     * @param updated live replicas of the release
-     * @param hasDeadline false for a canary that has been ready: it waits for its owner
+     * Creates the rule.
+     *
+     * @param updated the release's live replicas
+     * @param hasDeadline false for a canary that has been ready, which waits for promotion
      */
     RollbackRule(Observation seen, ReleaseStatus status, List<Replica> updated, boolean hasDeadline) {
         this.hasDeadline = hasDeadline;
@@ -44,12 +45,12 @@ final class RollbackRule {
         this.updated = updated;
     }
 
-    /** Whether this replica alone is enough to end the rollout. */
+    /** Returns whether this replica's crashes alone fail the release. */
     static boolean endsARollout(Replica replica) {
         return hasTrouble(replica, CRASHES) && replica.restarts() >= FORGIVEN_CRASHES;
     }
 
-    /** Why the release has failed; empty while it may still come to serve. */
+    /** Returns the failure, or empty while the release can still succeed. */
     Optional<ReleaseFailure> failure(Release release) {
         ReleaseFailure failure = status.failure();
         if (failure != null && (updated.stream().anyMatch(RollbackRule::endsARollout) || neverStarts(failure))) {
@@ -58,12 +59,12 @@ final class RollbackRule {
         return isDeadlineOver() ? Optional.of(late(release)) : Optional.empty();
     }
 
-    /** When one of the clocks of this rule runs out; absent: none runs. */
+    /** Returns the time until the next timeout, or null if none is pending. */
     @Nullable
     Duration recheckAfter() {
-        Instant patience =
-                status.failure() == null || !hasTrouble(NEVER_STARTED) ? null : patienceEnd(status.failure());
-        return Stream.of(Optional.of(deadline()), Optional.ofNullable(patience))
+        Instant graceUntil =
+                status.failure() == null || !hasTrouble(NEVER_STARTED) ? null : graceEnd(status.failure());
+        return Stream.of(Optional.of(deadline()), Optional.ofNullable(graceUntil))
                 .flatMap(Optional::stream)
                 .map(end -> Duration.between(seen.now(), end))
                 .filter(Duration::isPositive)
@@ -74,14 +75,14 @@ final class RollbackRule {
     private boolean neverStarts(ReleaseFailure failure) {
         return NEVER_STARTED.contains(failure.reason())
                 && hasTrouble(NEVER_STARTED)
-                && !seen.now().isBefore(patienceEnd(failure));
+                && !seen.now().isBefore(graceEnd(failure));
     }
 
     private boolean isDeadlineOver() {
         return hasDeadline && !seen.now().isBefore(deadline());
     }
 
-    /** Counts from the last progress; time that no master saw does not count. */
+    /** Counts from the latest of the last progress, the first replica's creation and this master's start. */
     private Instant deadline() {
         Instant progressed =
                 status.progressedAt() == null ? seen.watchingSince() : Instant.parse(status.progressedAt());
@@ -95,11 +96,11 @@ final class RollbackRule {
                 .plusSeconds(seen.application().getSpec().progressDeadlineSeconds());
     }
 
-    private static Instant patienceEnd(ReleaseFailure failure) {
-        return Instant.parse(Objects.requireNonNull(failure.time())).plus(PATIENCE);
+    private static Instant graceEnd(ReleaseFailure failure) {
+        return Instant.parse(Objects.requireNonNull(failure.time())).plus(START_FAILURE_GRACE);
     }
 
-    /** With what stood in the way, if it is known. */
+    /** Builds the deadline failure, with its cause if known. */
     private ReleaseFailure late(Release release) {
         String within = "not ready within " + seen.application().getSpec().progressDeadlineSeconds()
                 + " s (progressDeadlineSeconds)";

@@ -12,28 +12,37 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.UpdateStrategy;
 
 /**
- * The next step from the replicas that are there to those that are wanted.
+ * One step from the live replicas towards the desired ones. It is a pure function, which the planner calls again after
+ * every change.
  *
- * <p>Rolling keeps this: a step never leaves fewer ready replicas than the lesser of {@code desired} and the number that were ready
- * before it, and never makes more than {@code desired + SURGE} live ones. Repeated, it ends with exactly {@code desired} replicas of
- * the wanted revision as soon as those become ready; while they do not, the old ones stay. Replicas on a node that is drained give
- * way like those of an old revision, always one after another.
+ * <p>A rolling step removes old ready replicas while more than {@code desired} are ready, and old unready ones to free
+ * a slot. It then creates new replicas up to the surge. It never leaves fewer ready replicas than the lesser of
+ * {@code desired} and the number ready before, and never grows beyond {@code desired + SURGE} live ones. The steps
+ * converge to exactly {@code desired} replicas of the wanted revision once those become ready. Until then, the old
+ * ready ones stay.
  *
- * @param create how many replicas of the wanted revision to make
+ * <p>A simultaneous step replaces all old revisions at once. Replicas on a draining node count as old, but are always
+ * replaced by rolling steps.
+ *
+ * @param create how many replicas of the wanted revision to create
  */
 public record Rollout(int create, List<Removal> removals) {
-    /** Live replicas above the wanted number while a revision is rolled out. */
+    /** The extra live replicas allowed during a rollout. */
     static final int SURGE = 1;
 
-    /** A replica to end, and why ({@link Reason}). */
+    /** A replica to remove, with a {@link Reason}. */
     public record Removal(Replica replica, String reason) {}
 
-    /** For replicas of which none is outdated. */
+    /** Plans a step for replicas that all have the wanted revision. */
     public static Rollout ofEquals(int desired, List<Replica> live, Predicate<Replica> leaving) {
         return next(desired, UpdateStrategy.ROLLING, _ -> true, live, leaving);
     }
 
-    /** @param leaving whether the replica has to go from its node */
+    /**
+     * Plans a step.
+     *
+     * @param leaving whether a replica must leave its node
+     */
     static Rollout next(
             int desired, UpdateStrategy strategy, String revision, List<Replica> live, Predicate<Replica> leaving) {
         return next(desired, strategy, replica -> replica.revision().equals(revision), live, leaving);
@@ -83,7 +92,7 @@ public record Rollout(int create, List<Removal> removals) {
         return new Rollout(create, List.copyOf(removals));
     }
 
-    /** Old replicas that do not serve make room for new ones, and go when the new ones serve. */
+    /** Old unready replicas are removed to free a slot, or once all new replicas are ready. */
     private static int unreadyToRemove(int desired, List<Replica> updated, int total) {
         if (readyCount(updated) >= desired) {
             return total;
@@ -103,9 +112,10 @@ public record Rollout(int create, List<Removal> removals) {
     }
 
     /**
-     * Those that are missed least: without a node, then not ready, then from the node that has most of them, then the newest.
+     * Chooses replicas to remove: unscheduled first, then unready, then from the node with the most replicas, then the
+     * newest.
      *
-     * @param count may be negative or more than there are
+     * @param count may be negative or exceed the list's size
      */
     static List<Replica> removable(List<Replica> replicas, int count) {
         List<Replica> left = new ArrayList<>(replicas);

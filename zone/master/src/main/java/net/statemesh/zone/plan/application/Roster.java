@@ -11,11 +11,10 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.node.NodeLife;
 
-/** The pods of one owner, and what their nodes mean for them. The same rules hold for applications and for Kubernetes' workloads. */
+/** The replicas of one application or workload, with the rules by which node states affect them. */
 public final class Roster {
-    /** A replica that ended for good sooner than this after its creation is not replaced at once. */
+    /** A replica that fails sooner than this after its creation is replaced only after a pause. */
     static final Duration SHORT_LIVED = Duration.ofSeconds(10);
-    /** Pause before such a replica is replaced. */
     static final Duration SHORT_LIVED_PAUSE = Duration.ofSeconds(10);
 
     private final List<Replica> replicas;
@@ -24,8 +23,10 @@ public final class Roster {
     private final Instant now;
 
     /**
-     * @param drainedBy who wants these replicas moved away from the node of this name; empty: nobody
-     * @param starting how long a container may take until it answers
+     * Creates the roster.
+     *
+     * @param drainedBy returns the actor that drains a node, if any
+     * @param starting how long a container may take to become ready
      */
     public Roster(
             List<Pod> pods,
@@ -39,7 +40,7 @@ public final class Roster {
         this.now = now;
     }
 
-    /** In the order of their names. */
+    /** Returns the replicas sorted by name. */
     public List<Replica> replicas() {
         return replicas;
     }
@@ -48,17 +49,19 @@ public final class Roster {
         return replica.node() == null ? NodeLife.READY : nodes.apply(replica.node());
     }
 
-    /** Whether it has to go from a node that still runs it. */
+    /** Returns whether its node is being drained. */
     public boolean isLeaving(Replica replica) {
         return replica.node() != null && drainedBy.apply(replica.node()).isPresent();
     }
 
-    /** Whether no agent would confirm its end. */
+    /** Returns whether its node is gone or dead, and so cannot confirm a deletion. */
     public boolean nobodyIsLeft(Replica replica) {
         return life(replica) == NodeLife.GONE || life(replica) == NodeLife.DEAD;
     }
 
-    /** The reason for which it is ended whatever is wanted: it has ended for good, or its node will not come back. */
+    /**
+     * Returns the reason to delete the replica regardless of the spec: it has finished, or its node is gone or lost.
+     */
     public Optional<String> unfit(Replica replica) {
         boolean told = replica.state() == ReplicaState.STOPPING;
         return switch (life(replica)) {
@@ -72,7 +75,10 @@ public final class Roster {
         };
     }
 
-    /** Whether it counts as one of the wanted. A short-lived one does until its pause is over: otherwise a failing node would be hammered. */
+    /**
+     * Returns whether it counts towards the desired replicas. A short-lived one counts during its pause, which prevents
+     * a tight loop on a failing node.
+     */
     public boolean holdsItsPlace(Replica replica) {
         boolean pausing =
                 replica.state() == ReplicaState.FAILED && pauseLeft(replica).isPresent();
@@ -81,7 +87,7 @@ public final class Roster {
                 && unfit(replica).isEmpty();
     }
 
-    /** How long a short-lived replica still keeps its place. */
+    /** Returns the remaining pause of a short-lived replica. */
     public Optional<Duration> pauseLeft(Replica replica) {
         Instant finishedAt = replica.finishedAt();
         if (finishedAt == null
@@ -92,7 +98,7 @@ public final class Roster {
         return left.isPositive() ? Optional.of(left) : Optional.empty();
     }
 
-    /** A reason for its end in words. */
+    /** Describes a deletion reason for users. */
     public String why(Replica replica, String reason) {
         return switch (reason) {
             case Reason.NODE_GONE -> "its node left the zone";
@@ -105,7 +111,7 @@ public final class Roster {
             case Reason.DRAINED -> "its drain period is over";
             case Reason.NODE_DRAINED ->
                 "its node is drained by "
-                        + drainedBy.apply(String.valueOf(replica.node())).orElse("somebody");
+                        + drainedBy.apply(String.valueOf(replica.node())).orElse("an unknown actor");
             default -> reason;
         };
     }

@@ -19,14 +19,14 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.PortSpec;
 
-/** From an application to the Service of its name: other applications reach its replicas by it. */
+/** Builds the Service through which other applications reach an application's replicas. */
 public final class ServiceBlueprint {
-    /** RFC 1035, as Kubernetes wants it; names of applications may also begin with a digit. */
+    /** Service names follow RFC 1035, but application names may begin with a digit. */
     private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
 
     private ServiceBlueprint() {}
 
-    /** Empty for an application whose name no Service can have. */
+    /** Returns empty if the application's name is not a valid Service name. */
     public static Optional<Service> of(Application application, String id) {
         String name = application.getMetadata().getName();
         if (!NAME.matcher(name).matches()) {
@@ -38,7 +38,7 @@ public final class ServiceBlueprint {
                         .withName(name)
                         .build())
                 .withNewSpec()
-                // an address of its own is of no use without a port
+                // A Service without ports is headless.
                 .withClusterIP(ports.isEmpty() ? "None" : null)
                 .withSelector(
                         Map.of(Labels.PROJECT, application.getMetadata().getNamespace(), Labels.APPLICATION, name))

@@ -25,7 +25,7 @@ import net.statemesh.api.validation.Violation;
 import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
-/** Says how an application is doing, and why. */
+/** Computes an application's status. */
 final class StatusSummary {
     private final Observation seen;
     private final ApplicationSpec spec;
@@ -43,11 +43,11 @@ final class StatusSummary {
     private final long outdated;
 
     /**
-     * Looks at what will be once the plan is carried out.
+     * Describes the state after the plan is applied.
      *
-     * @param replicas all of them, before the plan's actions
-     * @param leaving uids of those that the plan drains or ends
-     * @param heldBy what keeps all replicas of this revision from being made
+     * @param replicas all replicas before the plan's actions
+     * @param leaving the UIDs that the plan drains or deletes
+     * @param heldBy what blocks the creation of this revision's replicas
      */
     StatusSummary(
             Observation seen,
@@ -116,7 +116,7 @@ final class StatusSummary {
             return Phase.SERVING;
         }
         if (trouble.filter(Trouble::lasting).isPresent()) {
-            return ready > 0 ? Phase.DEGRADED : waitsForRoom(trouble.get()) ? Phase.PENDING : Phase.FAILED;
+            return ready > 0 ? Phase.DEGRADED : waitsForCapacity(trouble.get()) ? Phase.PENDING : Phase.FAILED;
         }
         return servedBefore() ? Phase.DEGRADED : Phase.DEPLOYING;
     }
@@ -127,7 +127,7 @@ final class StatusSummary {
                 : readyUpdated >= canary.replicas() && ready - readyUpdated >= wanted && outdated == wanted;
     }
 
-    private static boolean waitsForRoom(Trouble trouble) {
+    private static boolean waitsForCapacity(Trouble trouble) {
         return switch (trouble.reason()) {
             case Reason.UNSCHEDULABLE,
                     Reason.GANG_TIMED_OUT,
@@ -138,10 +138,12 @@ final class StatusSummary {
         };
     }
 
-    /** Whether this same spec was served in full once: then what is missing now was lost, not yet to come. */
+    /**
+     * Returns whether this spec was fully served before, so that missing replicas mean Degraded rather than Deploying.
+     */
     private boolean servedBefore() {
         if (spec.autoscaling() != null && before.phase() == Phase.SERVING && before.replicas() < wanted) {
-            return false; // the autoscaler wants more
+            return false; // The autoscaler is scaling up.
         }
 
         return (before.phase() == Phase.SERVING || before.phase() == Phase.DEGRADED)
@@ -151,7 +153,10 @@ final class StatusSummary {
                 && revision.equals(before.revision());
     }
 
-    /** The one thing to tell: lasting before passing trouble. Not that of old revisions: what is wanted now may be the cure. */
+    /**
+     * Chooses the problem to report, and prefers lasting ones. It ignores old revisions, whose problems the new one may
+     * fix.
+     */
     private Optional<Trouble> trouble() {
         List<Replica> troubled = replicas.stream()
                 .filter(Replica::live)
@@ -195,7 +200,7 @@ final class StatusSummary {
                 : Optional.of(new Trouble(
                         Reason.QUOTA_EXCEEDED,
                         withheldByQuota + " more replicas do not fit the quota of project '"
-                                + seen.application().getMetadata().getNamespace() + "'; left are "
+                                + seen.application().getMetadata().getNamespace() + "'; remaining: "
                                 + seen.allowance().describe(),
                         true));
     }
@@ -267,7 +272,7 @@ final class StatusSummary {
                 seen.violations().stream().map(Violation::sentence).collect(Collectors.joining("; ")));
     }
 
-    /** Those with trouble first, then by name; bounded. */
+    /** Returns a bounded list with the unready replicas first. */
     private List<ReplicaStatus> replicaStatuses() {
         Map<String, ReplicaStatus> previous = before.replicaStatuses().stream()
                 .collect(Collectors.toMap(ReplicaStatus::name, Function.identity(), (first, second) -> first));

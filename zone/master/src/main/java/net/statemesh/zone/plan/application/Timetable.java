@@ -21,21 +21,22 @@ import net.statemesh.cron.Cron;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which schedules of an application are due. The newest run of each is the only memory, and a run's name says its minute: so two masters, a restart or a
- * clock that goes back make none twice. Of the times that passed while nobody looked, or while the run before went on, the last one is made up for.
+ * The scheduled runs of an application that are due. The only state is each schedule's newest run, and a run's name
+ * contains its minute, so two masters, a restart or a clock step cannot duplicate one. Only the latest missed time is
+ * caught up, once the previous run has finished.
  *
- * @param recheckAfter absent: no schedule
+ * @param recheckAfter null if there are no schedules
  */
 record Timetable(List<Run> due, @Nullable Duration recheckAfter) {
     static final Timetable NONE = new Timetable(List.of(), null);
 
-    /** Waiting is measured by another clock than the one on the wall, which may jump. */
+    /** Delays use the monotonic clock, but the wall clock may jump. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** @param release whose schedules and containers count */
+    /** Evaluates the schedules of the given release. */
     static Timetable of(Observation seen, Release release) {
         List<Run> due = new ArrayList<>();
         Instant recheck = seen.now().plus(LONGEST_WAIT);
@@ -68,7 +69,9 @@ record Timetable(List<Run> due, @Nullable Duration recheckAfter) {
                 .map(Instant::ofEpochSecond);
     }
 
-    /** Since when it has had these times without a break: a deploy neither makes up for what was never wanted, nor drops what is. */
+    /**
+     * Returns since when the schedule's times have been unchanged, so that a deploy neither adds nor drops missed runs.
+     */
     private static Instant begin(Observation seen, Release release, Schedule schedule) {
         Release first = new ReleaseHistory(seen.releases())
                 .all().reversed().stream()

@@ -7,9 +7,9 @@ import java.util.List;
  * Why a replica is not ready.
  *
  * @param reason one of {@link net.statemesh.api.Reason}
- * @param message one sentence with the evidence; the same while the trouble is the same
- * @param lasting whether time alone will not repair it
- * @param logLines what its container printed last, oldest first
+ * @param message one sentence with the evidence, stable while the problem lasts
+ * @param lasting whether waiting will not fix it
+ * @param logLines the container's last output, oldest first
  */
 public record Trouble(String reason, String message, boolean lasting, List<String> logLines) {
     Trouble(String reason, String message, boolean lasting) {

@@ -12,17 +12,18 @@ import net.statemesh.api.application.Application;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which project has each UDP port, or had it last. Clients go on sending to a port that was given up, so no other project gets it for a day.
+ * The current or last project of each UDP port. Clients keep sending to a released port, so it is quarantined from
+ * other projects for a day.
  *
- * @param ports without those that anybody may have
+ * @param ports omits the ports that are free for all
  */
 public record UdpPortUse(Map<Integer, Use> ports) {
-    private static final Duration REST = Duration.ofDays(1);
+    private static final Duration QUARANTINE = Duration.ofDays(1);
 
-    /** Without {@code restsUntil} while an application has the port. */
+    /** A port's project. {@code restsUntil} is the end of the quarantine, or null while the port is in use. */
     public record Use(String project, @Nullable Instant restsUntil) {}
 
-    /** Of the data of its ConfigMap; entries that cannot be read are passed over. */
+    /** Parses the ConfigMap's data and skips malformed entries. */
     public static UdpPortUse from(Map<String, String> data) {
         Map<Integer, Use> ports = new TreeMap<>();
         data.forEach((port, text) -> {
@@ -30,7 +31,7 @@ public record UdpPortUse(Map<Integer, Use> ports) {
             try {
                 ports.put(Integer.parseInt(port), new Use(words[0], words.length > 1 ? Instant.parse(words[1]) : null));
             } catch (NumberFormatException | DateTimeParseException _) {
-                // an administrator's edit must not stop all applications
+                // A manual edit must not block all applications.
             }
         });
         return new UdpPortUse(ports);
@@ -43,11 +44,11 @@ public record UdpPortUse(Map<Integer, Use> ports) {
         return data;
     }
 
-    /** As it is now that there are these applications. */
+    /** Returns the state updated for the applications' current ports. */
     public UdpPortUse after(Collection<Application> all, Instant now) {
         Map<Integer, Use> next = new TreeMap<>();
         ports.forEach((port, use) -> {
-            Instant until = Objects.requireNonNullElse(use.restsUntil(), now.plus(REST));
+            Instant until = Objects.requireNonNullElse(use.restsUntil(), now.plus(QUARANTINE));
             if (until.isAfter(now)) {
                 next.put(port, new Use(use.project(), until));
             }
@@ -60,7 +61,7 @@ public record UdpPortUse(Map<Integer, Use> ports) {
         return new UdpPortUse(next);
     }
 
-    /** The ports that rest after other projects than this one, each with the end of its rest. */
+    /** Returns the ports that are quarantined from this project, with their expiry. */
     public Map<Integer, Instant> closedTo(String project) {
         Map<Integer, Instant> closed = new TreeMap<>();
         ports.forEach((port, use) -> {

@@ -17,20 +17,19 @@ import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.validation.Violation;
 
-/** Which of the zone's ports the UDP entrypoints of an application have. */
+/** Allocates the zone's UDP ports to an application's UDP entrypoints. */
 public final class UdpPorts {
     private UdpPorts() {}
 
-    /** In a zone where no port rests. */
     public static Map<String, Integer> allot(Application application, Collection<Application> all, ZoneSettings zone) {
         return allot(application, all, zone, Set.of());
     }
 
     /**
-     * By the entrypoint's own port; one for which none is left is missing. What it has it keeps. The search for a new one begins at a place that
-     * its id gives, so that a port which its project has just given up is seldom the next to be given out.
+     * Maps each entrypoint port to a zone port, or omits it if none is free. Existing allocations stay. The search
+     * starts at an offset derived from the application ID, so that a released port is rarely reused next.
      *
-     * @param closed as {@link UdpPortUse#closedTo} its project
+     * @param closed the ports from {@link UdpPortUse#closedTo}
      */
     public static Map<String, Integer> allot(
             Application application, Collection<Application> all, ZoneSettings zone, Set<Integer> closed) {
@@ -50,7 +49,7 @@ public final class UdpPorts {
         return allotted;
     }
 
-    /** Of entrypoints that have got none. */
+    /** Returns a violation for each entrypoint without a port. */
     public static Stream<Violation> missing(Application application, ZoneSettings zone) {
         return wanted(application)
                 .filter(port -> !held(application).containsKey(port)
@@ -58,8 +57,8 @@ public final class UdpPorts {
                 .map(port -> new Violation(
                         "spec.entrypoints",
                         "UDP " + port,
-                        "none more: the zone's ports " + zone.edge().udpPorts()
-                                + " are all taken, or were given up by another project within a day; its administrator widens --udp-ports",
+                        "a free port, but the zone's ports " + zone.edge().udpPorts()
+                                + " are all taken, or were given up by another project within a day; the administrator can widen --udp-ports",
                         Reason.HOST_TAKEN));
     }
 

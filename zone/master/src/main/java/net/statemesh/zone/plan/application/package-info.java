@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: from an application and its pods to what must be done next and what its status says. */
+/** Pure planning of an application's releases, pods and status. Start with {@code ApplicationPlanner}. */
 @NullMarked
 package net.statemesh.zone.plan.application;
 

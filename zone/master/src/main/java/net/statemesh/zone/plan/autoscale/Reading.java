@@ -4,16 +4,16 @@ package net.statemesh.zone.plan.autoscale;
 import java.util.List;
 
 /**
- * What is known of one {@link Target}. What is not known never adds a replica, and never ends one.
+ * A measurement of one {@link Target}. Missing data never adds or removes a replica.
  *
- * @param total of all replicas, in the target's unit
- * @param unknown replicas that may be needed for what was not measured
+ * @param total the sum over all replicas, in the target's unit
+ * @param unknown the number of replicas that the unmeasured load may need
  */
 public record Reading(double total, int unknown) {
     /**
-     * Of what single replicas use. Those beyond the wanted count, as a rollout has them, bring their own memory and are no load.
+     * Sums the usage of at most {@code wanted} replicas, because a rollout's surge adds memory but no load.
      *
-     * @param percents one for each replica that was measured
+     * @param percents one value per measured replica
      */
     public static Reading ofReplicas(List<Double> percents, int wanted) {
         int counted = Math.min(percents.size(), wanted);

@@ -17,9 +17,9 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.StatusConditions;
 
-/** What replicas use of what they request. */
+/** Computes replicas' usage as a percentage of their requests. */
 public final class ReplicaUse {
-    /** What a program uses while it starts is no load: more replicas would only start too. */
+    /** Startup usage is ignored, because more replicas would not reduce it. */
     static final Duration WARM_UP = Duration.ofSeconds(30);
 
     private static final double PERCENT = 100;
@@ -27,9 +27,9 @@ public final class ReplicaUse {
     private ReplicaUse() {}
 
     /**
-     * One percentage for each replica that serves, has warmed up, and of which every container was measured.
+     * Returns a percentage for each ready, warmed-up replica with metrics for all containers.
      *
-     * @param measured by the names of pods
+     * @param measured the metrics by pod name
      */
     public static List<Double> percents(
             Target target, List<Pod> replicas, Map<String, PodMetrics> measured, Instant now) {

@@ -2,10 +2,10 @@
 package net.statemesh.zone.plan.autoscale;
 
 /**
- * What all routers say of one application.
+ * The routers' combined report on one application.
  *
- * @param any whether a request is under way, or has been in the last seconds
- * @param complete whether every router has been heard
+ * @param any whether a request is in flight or was in the last seconds
+ * @param complete whether every router has reported
  */
 public record Requests(double perSecond, boolean any, boolean complete) {
     Reading reading(int replicas) {

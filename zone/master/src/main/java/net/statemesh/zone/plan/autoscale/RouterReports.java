@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.traffic.TrafficReport;
 
-/** The last report of each router, and when it was first seen. */
+/** The last report of each router, with the time at which it was first seen. */
 public final class RouterReports {
-    /** A router that is silent for longer may have requests of which nobody knows. */
+    /** After this silence, a router may have unreported requests. */
     static final long OVERDUE_MILLIS = 3 * TrafficReport.PERIOD.toMillis();
-    /** Then it is taken to have ended. */
+    /** After this silence, a router counts as terminated. */
     static final long GONE_MILLIS = 60_000;
 
-    private final Map<String, Heard> routers = new HashMap<>();
+    private final Map<String, Received> routers = new HashMap<>();
 
-    private record Heard(String text, TrafficReport report, long atMillis) {}
+    private record Received(String text, TrafficReport report, long atMillis) {}
 
-    /** Takes the reports as they stand now, by router; one that cannot be read says nothing of any application. */
+    /** Takes the current reports by router. A malformed one counts as partial and empty. */
     public void take(Map<String, String> texts, long nowMillis) {
         routers.keySet().retainAll(texts.keySet());
         texts.forEach((router, text) -> {
-            Heard before = routers.get(router);
+            Received before = routers.get(router);
             if (before == null || !before.text().equals(text)) {
                 routers.put(
                         router,
-                        new Heard(
+                        new Received(
                                 text,
                                 TrafficReport.parse(text).orElseGet(() -> new TrafficReport(0, Map.of(), true)),
                                 nowMillis));
@@ -33,17 +33,17 @@ public final class RouterReports {
         });
     }
 
-    /** For {@code project/name}. */
+    /** Sums the reports for {@code project/name}. */
     public Requests of(String application, long nowMillis) {
         double perSecond = 0;
         boolean any = false;
         boolean complete = !routers.isEmpty();
-        for (Heard heard : routers.values()) {
-            Double rate = heard.report().requestsPerSecond().get(application);
-            if (nowMillis - heard.atMillis() > OVERDUE_MILLIS) {
+        for (Received received : routers.values()) {
+            Double rate = received.report().requestsPerSecond().get(application);
+            if (nowMillis - received.atMillis() > OVERDUE_MILLIS) {
                 complete = false;
             } else if (rate == null) {
-                complete &= !heard.report().partial();
+                complete &= !received.report().partial();
             } else {
                 any = true;
                 perSecond += rate;
@@ -52,7 +52,7 @@ public final class RouterReports {
         return new Requests(perSecond, any, complete);
     }
 
-    /** Routers whose reports are to be removed. */
+    /** Returns the routers whose reports should be removed. */
     public List<String> gone(long nowMillis) {
         return routers.entrySet().stream()
                 .filter(each -> nowMillis - each.getValue().atMillis() > GONE_MILLIS)

@@ -12,39 +12,40 @@ import net.statemesh.api.traffic.TrafficReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how many replicas one application gets: more as soon as the load asks for them, fewer only when fewer have been enough for a whole calm
- * window, none after a time without requests. Time that it has not watched, as that before a new master led, counts as neither calm nor idle.
+ * Decides one application's replica count. It scales up immediately, scales down after fewer replicas have sufficed for
+ * the whole calm window, and scales to zero after an idle period. Unobserved time, for example before a failover,
+ * counts as neither calm nor idle.
  */
 public final class Scaler {
-    /** Load above the target by no more than this adds no replica, so that there is a gap between adding and ending. */
+    /** Load within this fraction above the target adds no replica, which prevents flapping. */
     static final double TOLERANCE = 0.1;
-    /** So many times the requests that the replicas are for count at once; all else is averaged. */
+    /** A request rate of this multiple of the capacity bypasses the moving average. */
     static final double BURST = 2;
-    /** Time constant of that average. */
+    /** The time constant of the moving average. */
     static final double AVERAGE_MILLIS = 15_000;
-    /** A router's report stands for this long at least: between looks that are further apart, one may have been missed. */
+    /** A longer gap between observations may have missed a router's report. */
     static final long MAX_GAP_MILLIS = TrafficReport.PERIOD.toMillis();
-    /** An average comes ever nearer to a load that fits exactly, and never reaches it. */
+    /** Absorbs the error of an average that approaches an exact load without reaching it. */
     private static final double NEGLIGIBLE = 0.001;
 
     private static final long MILLIS_PER_SECOND = 1000;
 
     private final Map<Target, Double> averages = new EnumMap<>(Target.class);
-    /** Within the calm window; each is larger than all later ones. */
+    /** The needed counts within the calm window, in decreasing order. */
     private final Deque<Needed> needs = new ArrayDeque<>();
 
     private @Nullable Look last;
-    private long askedMillis;
+    private long lastActiveMillis;
 
     private record Needed(int replicas, long atMillis) {}
 
     /**
-     * What is so at one moment.
+     * One observation.
      *
-     * @param generation of the spec
-     * @param replicas wanted so far
-     * @param starting whether replicas are on their way
-     * @param use of the spec's targets but requests
+     * @param generation the spec's generation
+     * @param replicas the current desired count
+     * @param starting whether replicas are starting
+     * @param use the CPU and memory readings
      */
     public record Look(
             long nowMillis,
@@ -54,7 +55,6 @@ public final class Scaler {
             boolean starting,
             Requests requests,
             Map<Target, Reading> use) {
-        /** Of a target that the spec has. */
         public Reading reading(Target target) {
             return target == Target.REQUESTS
                     ? requests.reading(replicas)
@@ -63,13 +63,13 @@ public final class Scaler {
     }
 
     /**
-     * Another count.
+     * A new replica count.
      *
      * @param reason one of {@link Reason}
      */
     public record Decision(int replicas, String reason, String why) {}
 
-    /** Empty while the count is right. A decision that was not carried out comes again. */
+    /** Returns empty if the count is right. A decision that was not applied is repeated. */
     public Optional<Decision> decide(Look look) {
         long now = look.nowMillis();
         long passedMillis = last == null ? Long.MAX_VALUE : now - last.nowMillis();
@@ -84,7 +84,7 @@ public final class Scaler {
                 || look.starting()
                 || look.requests().any()
                 || !look.requests().complete()) {
-            askedMillis = now;
+            lastActiveMillis = now;
         }
         if (look.replicas() == 0) {
             averages.clear();
@@ -94,7 +94,7 @@ public final class Scaler {
                     : Optional.empty();
         }
         int idleSeconds = look.spec().idleSeconds();
-        if (look.spec().sleeps() && now - askedMillis >= idleSeconds * MILLIS_PER_SECOND) {
+        if (look.spec().sleeps() && now - lastActiveMillis >= idleSeconds * MILLIS_PER_SECOND) {
             return Optional.of(new Decision(0, Reason.ASLEEP, "no request has arrived for " + idleSeconds + " s"));
         }
         return byLoad(look, passedMillis);

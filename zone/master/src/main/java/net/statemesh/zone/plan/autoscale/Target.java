@@ -5,13 +5,13 @@ import java.util.Locale;
 import net.statemesh.api.application.Autoscaling;
 import org.jspecify.annotations.Nullable;
 
-/** What a replica is to have no more of than the spec says. */
+/** A per-replica metric that autoscaling can target. */
 public enum Target {
     REQUESTS,
     CPU,
     MEMORY;
 
-    /** For one replica: requests per second, or percent of what it requests; null when the spec does not go by it. */
+    /** Returns the spec's target in requests per second or percent of the resource request, or null if it has none. */
     public @Nullable Integer in(Autoscaling spec) {
         return switch (this) {
             case REQUESTS -> spec.requestsPerSecond();
@@ -20,7 +20,6 @@ public enum Target {
         };
     }
 
-    /** @param total of all replicas */
     String describe(double total, int wanted, int replicas) {
         return switch (this) {
             case REQUESTS ->

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How many replicas an application needs for its load. Times are milliseconds of a clock that never jumps. */
+/** Pure autoscaling decisions. Times are milliseconds of a monotonic clock. */
 @NullMarked
 package net.statemesh.zone.plan.autoscale;
 

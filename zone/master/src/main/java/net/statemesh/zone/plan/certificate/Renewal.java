@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The times of a certificate's life. Nothing counts in days: lifetimes go from 90 of them down to six. */
+/**
+ * Computes when to renew a certificate and retry orders. Lifetimes range from 6 to 90 days, so no rule uses a fixed
+ * number of days.
+ */
 public final class Renewal {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(15);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(6);
@@ -15,13 +18,13 @@ public final class Renewal {
 
     private Renewal() {}
 
-    /** Where the authority suggests nothing: after two thirds of its life. */
+    /** Returns the default renewal time, after two thirds of the lifetime. */
     public static Instant byLifetime(Instant notBefore, Instant notAfter) {
         return notBefore.plus(
                 Duration.between(notBefore, notAfter).multipliedBy(2).dividedBy(3));
     }
 
-    /** A moment in the window that the authority suggests (RFC 9773, 4.2); the same whenever it is asked, and another for each certificate. */
+    /** Picks a time in the CA's suggested window (RFC 9773, 4.2), deterministically from the serial number. */
     public static Instant within(Instant start, Instant end, BigInteger serial) {
         if (!end.isAfter(start)) {
             throw new IllegalArgumentException("the window does not end after it begins");
@@ -31,7 +34,7 @@ public final class Renewal {
                 .multipliedBy(serial.mod(BigInteger.valueOf(SPREAD)).longValue()));
     }
 
-    /** When to ask for the window again; {@code said} is the authority's Retry-After. */
+    /** Returns when to fetch the window again. {@code said} is the CA's Retry-After. */
     public static Instant askAgain(Instant now, Optional<Instant> said) {
         long seconds =
                 said.map(at -> Duration.between(now, at)).orElse(LONGEST_PAUSE).toSeconds();
@@ -40,8 +43,8 @@ public final class Renewal {
     }
 
     /**
-     * After so many orders in a row have failed. The next authority is asked at once; when all have been, the pause is four times the last,
-     * which stays within Let's Encrypt's five failures an hour.
+     * Returns the delay after consecutive failed orders. The next CA is tried immediately. The delay quadruples after
+     * each round, which stays within Let's Encrypt's five failures per hour.
      */
     public static Duration pause(int failures, int authorities) {
         if (failures % authorities != 0) {

@@ -20,7 +20,11 @@ record Attachment(
         List<Listener> listeners,
         List<String> namedHosts,
         @Nullable Finding refusal) {
-    /** @param hosts the intersection of the listener's and the route's hostnames; an empty one stands for a generated name */
+    /**
+     * A listener that accepts the route.
+     *
+     * @param hosts the intersection of its and the route's hostnames; an empty string stands for a generated name
+     */
     record Listener(JsonNode gateway, JsonNode spec, List<String> hosts) {
         String name() {
             return spec.path("name").asText();
@@ -33,12 +37,12 @@ record Attachment(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** @param labels of the route's namespace */
+    /** Attaches a route, given the labels of its namespace. */
     static Attachment of(JsonNode route, JsonNode parent, JsonNode gateway, Map<String, String> labels) {
         List<JsonNode> named = gateway.at("/spec/listeners")
                 .valueStream()
-                .filter(listener -> isSameOrUnsaid(parent.path("sectionName"), listener.path("name"))
-                        && isSameOrUnsaid(parent.path("port"), listener.path("port")))
+                .filter(listener -> isSameOrUnset(parent.path("sectionName"), listener.path("name"))
+                        && isSameOrUnset(parent.path("port"), listener.path("port")))
                 .toList();
         if (named.isEmpty()) {
             return refused(
@@ -76,7 +80,7 @@ record Attachment(
         return new Attachment(List.of(), hosts, Finding.refused(reason, message));
     }
 
-    private static boolean isSameOrUnsaid(JsonNode wanted, JsonNode found) {
+    private static boolean isSameOrUnset(JsonNode wanted, JsonNode found) {
         return wanted.isMissingNode() || wanted.asText().equals(found.asText());
     }
 
@@ -84,7 +88,7 @@ record Attachment(
         return List.of("HTTP", "HTTPS").contains(listener.path("protocol").asText());
     }
 
-    /** The kinds of routes that it takes. */
+    /** Returns the route kinds that the listener accepts. */
     static List<String> kinds(JsonNode listener) {
         JsonNode allowed = listener.at("/allowedRoutes/kinds");
         return GatewayApi.ROUTES.stream()

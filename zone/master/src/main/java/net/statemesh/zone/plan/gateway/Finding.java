@@ -25,7 +25,7 @@ record Finding(String type, boolean holds, String reason, String message) {
         return new Finding(ACCEPTED, false, reason, message);
     }
 
-    /** @param before the previous conditions, whose transition times are kept if their status is unchanged */
+    /** Builds conditions, and keeps the transition times in {@code before} where the status is unchanged. */
     static ArrayNode conditions(List<Finding> findings, JsonNode object, JsonNode before, Instant now) {
         ArrayNode conditions = JsonNodeFactory.instance.arrayNode();
         for (Finding finding : findings) {

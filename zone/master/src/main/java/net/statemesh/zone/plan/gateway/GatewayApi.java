@@ -10,7 +10,7 @@ import java.util.Set;
 public final class GatewayApi {
     public static final String GROUP = "gateway.networking.k8s.io";
     public static final String VERSION = "v1";
-    /** A GatewayClass that names it is the zone's. */
+    /** The controller name of the zone's GatewayClasses. */
     public static final String CONTROLLER = "statemesh.net/gateway";
 
     public static final String CLASS = "GatewayClass";

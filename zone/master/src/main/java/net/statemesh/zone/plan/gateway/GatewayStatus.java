@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 
-/** The status of the zone's Gateways and their classes. All of them are the same routers, at the zone's own ports. */
+/** Computes the status of the zone's Gateways and classes. All Gateways share the zone's routers and ports. */
 public final class GatewayStatus {
     private static final String LISTENERS_NOT_VALID = "ListenersNotValid";
 
@@ -26,7 +26,6 @@ public final class GatewayStatus {
                 .set("conditions", Finding.conditions(accepted, object, object.at("/status/conditions"), now));
     }
 
-    /** For a Gateway that refers to no ConfigMap. */
     public static JsonNode of(JsonNode gateway, List<RoutePlan> routes, ZoneSettings zone, Instant now) {
         return of(gateway, routes, zone, References.NONE, now);
     }
@@ -71,7 +70,7 @@ public final class GatewayStatus {
         return status;
     }
 
-    /** @param listeners the condition {@code Accepted} of each listener */
+    /** Combines the listeners' {@code Accepted} conditions. */
     private static List<Finding> ofGateway(List<Finding> listeners, String where) {
         String problems = listeners.stream()
                 .filter(listener -> !listener.holds())

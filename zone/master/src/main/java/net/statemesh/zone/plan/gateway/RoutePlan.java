@@ -49,12 +49,13 @@ public final class RoutePlan {
     private final Map<JsonNode, Attachment> parents;
     private @Nullable RouteTranslation translation;
 
-    /** For a route that refers to nothing but Gateways and Services. */
     public RoutePlan(JsonNode route, Function<String, Optional<JsonNode>> gateways, Map<String, String> labels) {
         this(route, gateways, labels, References.NONE);
     }
 
     /**
+     * Creates the plan.
+     *
      * @param gateways the zone's Gateways, by {@code namespace/name}
      * @param labels the labels of the route's namespace
      */
@@ -97,7 +98,6 @@ public final class RoutePlan {
                                 listener.isHttps() && listener.hosts().contains(host));
     }
 
-    /** Of the Ingress that serves a route. */
     public static String ingressName(String kind, String route) {
         return Hostnames.shortened(route, MAX_NAME_CHARS) + "-" + kind.toLowerCase(Locale.ROOT);
     }
@@ -111,7 +111,7 @@ public final class RoutePlan {
         return name;
     }
 
-    /** The route that an Ingress was made of. */
+    /** Returns the route that an Ingress was generated from. */
     public static Optional<OwnerReference> routeOf(Ingress ingress) {
         String name = NAME_SUFFIX.matcher(ingress.getMetadata().getName()).replaceFirst("");
         return ingress.getMetadata().getOwnerReferences().stream()
@@ -183,10 +183,10 @@ public final class RoutePlan {
     }
 
     /**
-     * The status, including the entries of other controllers. Empty while the Ingress waits for its hosts.
+     * Returns the status, including other controllers' entries, or empty while the Ingress waits for its hosts.
      *
-     * @param ingress as {@link #wanted} has it
-     * @param services of its namespace, by name
+     * @param ingress the result of {@link #wanted}
+     * @param services the namespace's Services by name
      */
     public Optional<JsonNode> status(
             @Nullable Ingress ingress, HostClaims claims, Function<String, @Nullable Service> services, Instant now) {

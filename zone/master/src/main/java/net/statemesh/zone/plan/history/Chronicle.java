@@ -13,15 +13,15 @@ import net.statemesh.api.history.HistorySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a history on. The same Event may be told again and again, in any order and also its earlier states after later ones: it counts
- * once, with its highest count. Older entries are folded into one per reason and actor when there are too many.
+ * Merges Events into a history. Merging is idempotent and ignores order: each Event counts once, with its highest
+ * count. If there are too many entries, older ones with the same reason and actor are folded together.
  */
 public final class Chronicle {
-    /** How long an entry is kept after it happened last. */
+    /** How long an entry is kept after its last occurrence. */
     public static final Duration KEPT = Duration.ofDays(30);
-    /** With {@link Happening#MAX_MESSAGE_LENGTH} about 40 KiB at most. */
+    /** Limits a history to about 40 KiB, given {@link Happening#MAX_MESSAGE_LENGTH}. */
     static final int MAX_ENTRIES = 100;
-    /** The newest are never folded. */
+    /** The number of newest entries that are never folded. */
     static final int UNFOLDED = 50;
 
     private static final Comparator<HistoryEntry> BY_TIME = Comparator.comparing(
@@ -41,7 +41,7 @@ public final class Chronicle {
         forgotten = before.forgotten();
     }
 
-    /** The history with what happened; equal to {@code before} when all of it was known and nothing is too old. */
+    /** Returns the merged history, which equals {@code before} if nothing is new or expired. */
     public static HistorySpec written(HistorySpec before, Collection<HistoryEntry> happened, Instant now) {
         Chronicle chronicle = new Chronicle(before);
         happened.forEach(chronicle::add);
@@ -77,14 +77,14 @@ public final class Chronicle {
         return byCount > 0 || (byCount == 0 && BY_TIME.compare(a, b) > 0);
     }
 
-    /** Times of one form are in order as texts; to read them all for each comparison took most of the time of a sort. */
+    /** Compares times of the same format as strings, because parsing would dominate the sort. */
     private static int compareTimes(String a, String b) {
         return a.length() == b.length() && a.endsWith("Z") && b.endsWith("Z")
                 ? a.compareTo(b)
                 : Instant.parse(a).compareTo(Instant.parse(b));
     }
 
-    /** Makes one entry less: of two old ones of a kind, or else of the oldest. */
+    /** Merges two similar old entries, or else drops the oldest. */
     private void fold() {
         int old = entries.size() - UNFOLDED;
         for (int i = 0; i < old; i++) {

@@ -13,19 +13,19 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.history.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 
-/** From an Event, of whatever component, to an entry of a history. */
+/** Converts an Event to a history entry. */
 public final class Happening {
     static final int MAX_MESSAGE_LENGTH = 200;
-    /** Steps of every start that say nothing about why. */
+    /** The reasons of routine container starts, which are omitted. */
     private static final Set<String> ROUTINE = Set.of("Pulling", "Pulled", "Created", "Started");
-    /** A writer whose clock is so far ahead is not believed. */
+    /** Timestamps further in the future are ignored. */
     private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
 
     private static final String NORMAL = "Normal";
 
     private Happening() {}
 
-    /** Empty for an Event that tells nothing, or no time. */
+    /** Returns empty for a routine Event, or one without a reason or valid time. */
     public static Optional<HistoryEntry> of(Event event, Instant now) {
         String reason = Objects.requireNonNullElse(event.getReason(), "");
         boolean warning = !NORMAL.equals(event.getType());
@@ -33,8 +33,8 @@ public final class Happening {
             return Optional.empty();
         }
         Instant created = time(event.getMetadata().getCreationTimestamp());
-        Instant last = earliestGood(now, lastTime(event), created);
-        Instant first = earliestGood(now, time(event.getFirstTimestamp()), created);
+        Instant last = firstValid(now, lastTime(event), created);
+        Instant first = firstValid(now, time(event.getFirstTimestamp()), created);
         if (last == null) {
             return Optional.empty();
         }
@@ -50,8 +50,8 @@ public final class Happening {
                 event.getMetadata().getUid()));
     }
 
-    /** The first of these that is there and not in the future. */
-    private static @Nullable Instant earliestGood(Instant now, @Nullable Instant... times) {
+    /** Returns the first argument that is set and not in the future. */
+    private static @Nullable Instant firstValid(Instant now, @Nullable Instant... times) {
         for (Instant time : times) {
             if (time != null && !time.isAfter(now.plus(CLOCK_ERROR))) {
                 return time;

@@ -13,10 +13,10 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.history.History;
 
 /**
- * Whose history something belongs to.
+ * The object that a History is about.
  *
- * @param namespace where the History is
- * @param kind {@code Application}, {@code Node}, {@code Project}, or that of a workload
+ * @param namespace the History's namespace
+ * @param kind {@code Application}, {@code Node}, {@code Project} or a workload kind
  */
 public record Subject(String namespace, String kind, String name) {
     public static final String APPLICATION = "Application";
@@ -27,9 +27,9 @@ public record Subject(String namespace, String kind, String name) {
     private static final Pattern REPLICA = Pattern.compile("(.+)-[a-z0-9]{5}-[a-z2-7]{5}-[a-z0-9]+");
 
     /**
-     * What happens to a replica belongs to its application, also when the replica is gone by now.
+     * Returns an Event's subject. A replica's Events belong to its application, even after the pod is gone.
      *
-     * @param applicationOfPod from the name of a pod in the event's namespace to its application's; empty when it is not known
+     * @param applicationOfPod maps a pod name in the Event's namespace to its application, if known
      */
     public static Optional<Subject> of(Event event, Function<String, Optional<String>> applicationOfPod) {
         ObjectReference about = event.getInvolvedObject();
@@ -60,7 +60,6 @@ public record Subject(String namespace, String kind, String name) {
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** Name of the History. */
     public String historyName() {
         return History.nameOf(kind, name);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: from Events that come and go to a history that stays and stays small. */
+/** Pure merging of Events into bounded histories. */
 @NullMarked
 package net.statemesh.zone.plan.history;
 

@@ -24,10 +24,10 @@ import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.RequestMatch;
 
 /**
- * Which project a host belongs to: the one that holds it; else the one whose generated name it is; else the one that asked first. Should an
- * application and an Ingress be granted it in the same moment, the application keeps it, as routers decide.
+ * Decides which project owns a host: its current holder, or else the one whose generated name it is, or else the oldest
+ * claimant. If an application and an Ingress both hold it, the application wins, as in the routers.
  *
- * @param ingresses those that are the zone's to serve
+ * @param ingresses the Ingresses of the zone's class
  * @param domains the custom domains of all projects
  */
 public record HostClaims(
@@ -35,7 +35,6 @@ public record HostClaims(
         Collection<Ingress> ingresses,
         ZoneSettings zone,
         Collection<CustomDomain> domains) {
-    /** For a zone without custom domains. */
     public HostClaims(Collection<Application> applications, Collection<Ingress> ingresses, ZoneSettings zone) {
         this(applications, ingresses, zone, List.of());
     }
@@ -63,13 +62,13 @@ public record HostClaims(
 
     private record Claim(HasMetadata by, Strength strength) {}
 
-    /** As routers decide. */
+    /** The order that routers use. */
     static final Comparator<HasMetadata> OLDEST_FIRST = Comparator.<HasMetadata, String>comparing(
                     object -> Objects.requireNonNullElse(object.getMetadata().getCreationTimestamp(), ""))
             .thenComparing(object -> object.getMetadata().getNamespace())
             .thenComparing(object -> object.getMetadata().getName());
 
-    /** The application or Ingress by which a project has the host; empty when it is free. */
+    /** Returns the application or Ingress with the strongest claim, or empty if the host is free. */
     public Optional<HasMetadata> owner(String host) {
         return Stream.concat(
                         applications.stream()
@@ -123,7 +122,7 @@ public record HostClaims(
     /** The object of the same project that takes the requests for this path. Routers decide by {@link Precedence}, then prefer applications, then by age. */
     Optional<HasMetadata> before(Ingress ingress, IngressPath path) {
         String project = ingress.getMetadata().getNamespace();
-        // a domain also serves the routes of its application's generated host
+        // A domain also serves the routes of its application's generated host.
         List<String> hosts = Stream.concat(
                         Stream.of(path.host()),
                         domainOf(project, path.host())

@@ -22,23 +22,23 @@ import net.statemesh.api.ingress.IngressRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an Ingress gets.
+ * The result of evaluating an Ingress.
  *
- * @param hosts for its status, from where routers take them
- * @param warnings everything that is not served as it is written
+ * @param hosts the granted hosts, which routers read from the status
+ * @param warnings everything that is not served as written
  */
 public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
     /**
-     * For an Event.
+     * The content of a warning Event.
      *
      * @param reason one of {@link Reason}
      */
     public record Warning(String reason, String message) {}
 
     /**
-     * For one that is the zone's to serve.
+     * Evaluates an Ingress of the zone's class.
      *
-     * @param services of its namespace, by name
+     * @param services the namespace's Services by name
      */
     public static IngressVerdict of(Ingress ingress, HostClaims claims, Function<String, @Nullable Service> services) {
         IngressRules rules = claims.rulesOf(ingress);
@@ -104,17 +104,13 @@ public record IngressVerdict(List<String> hosts, List<Warning> warnings) {
                                 .collect(Collectors.joining(", ")));
     }
 
-    /**
-     * For one of another class: what it had from the zone is taken back, and what its own controller wrote stays.
-     *
-     * @param classes all of the cluster
-     */
+    /** Evaluates an Ingress of another class: the zone's hosts are revoked, and its own controller's entries stay. */
     public static IngressVerdict ofForeign(Ingress ingress, Collection<IngressClass> classes, ZoneSettings zone) {
         List<String> wanted = IngressNames.wanted(ingress, zone);
         List<String> left = IngressNames.held(ingress).stream()
                 .filter(host -> !(wanted.contains(host) && Hostnames.isInZone(host, zone)))
                 .toList();
-        // beside other controllers, which may have no IngressClass, the zone says nothing about their Ingresses
+        // Warn only if the zone's class is the only one and the default. Other controllers may have no IngressClass.
         Optional<Warning> unknownClass = IngressClasses.of(ingress)
                 .filter(_ -> classes.size() == 1 && IngressClasses.isOnlyDefault(classes))
                 .map(name -> new Warning(

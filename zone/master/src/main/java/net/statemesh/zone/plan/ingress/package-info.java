@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Who gets a host where Ingresses and applications want it, and what the owner of an Ingress is told. */
+/** Pure decisions about which Ingress or application gets a host, and which warnings an Ingress gets. */
 @NullMarked
 package net.statemesh.zone.plan.ingress;
 

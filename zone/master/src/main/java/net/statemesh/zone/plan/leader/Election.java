@@ -5,27 +5,28 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One candidate's view of an election by a Lease (coordination.k8s.io/v1): says what to do next, is told what came of it. Times are
- * readings of this candidate's own monotonic clock, in nanoseconds; no other clock matters. Used by one thread, with one request under
- * way at most.
+ * One candidate's state machine for leader election by a Lease. It does no I/O: the caller performs each {@link Step}
+ * and reports the result. Times are nanoseconds of the candidate's own monotonic clock. One thread uses it, with at
+ * most one request in flight.
  *
- * <p>Never two act at once. Who acts does so for {@link LeaseTimes#actFor} from the moment before its successful renewal was
- * <em>sent</em>. Whoever else wants the Lease saw that renewal later than it was sent, waits the longer {@link LeaseTimes#lease} from
- * then, and writes only over the very version that it saw: a renewal in between makes the write fail.
+ * <p>Two candidates never act at once. A leader acts for {@link LeaseTimes#actFor} from the moment before its
+ * successful renewal was <em>sent</em>. A follower sees that renewal later, and waits the longer
+ * {@link LeaseTimes#lease} from then. It writes only over the version that it saw, so a renewal in between makes the
+ * takeover fail.
  *
- * <p>A leader that cannot renew stops acting, and is the leader again with its next renewal that succeeds: that write also succeeds
- * only if nobody had the Lease in between.
+ * <p>A leader that cannot renew stops acting. It resumes after its next successful renewal, which is possible only if
+ * no other candidate has held the Lease meanwhile.
  */
 public final class Election {
-    /** What to do next. */
+    /** The caller's next action. */
     public sealed interface Step {
-        /** Nothing for so long. */
+        /** Sleeps. */
         record Rest(long nanos) implements Step {}
 
-        /** Get the Lease. */
+        /** Reads the Lease. */
         record Read() implements Step {}
 
-        /** Write this over the version that it names; create it when that is empty. */
+        /** Updates the Lease at the record's version, or creates it if the version is empty. */
         record Write(LeaseRecord lease) implements Step {}
     }
 
@@ -40,14 +41,14 @@ public final class Election {
     private long actUntilNanos;
     private long term;
 
-    /** @param candidate no other process, also no earlier one that may still run, has this name */
+    /** Creates a candidate, whose name must be unique among all processes that may still run. */
     public Election(String candidate, LeaseTimes times, long nowNanos) {
         this.candidate = candidate;
         this.times = times;
         this.nextNanos = nowNanos;
     }
 
-    /** The one thing to do now; tell what came of it before asking again. */
+    /** Returns the next step. Report its result before calling this again. */
     public Step next(long nowNanos) {
         if (nowNanos - nextNanos < 0) {
             return new Step.Rest(nextNanos - nowNanos);
@@ -66,7 +67,7 @@ public final class Election {
         return new Step.Read();
     }
 
-    /** The answer to a {@link Step.Read}. */
+    /** Reports the result of a {@link Step.Read}. */
     public void saw(LeaseRecord lease, long nowNanos) {
         Sighting before = seen;
         boolean renewed = before == null || !before.lease().version().equals(lease.version());
@@ -76,7 +77,7 @@ public final class Election {
         if (isMine(lease) || isFree(lease)) {
             nextNanos = nowNanos;
         } else {
-            // a look too early each time, so that one that came late after a renewal comes sooner after the next
+            // Polling one interval early makes the polls converge on the time of the renewals.
             Duration pause = renewed ? times.retry().minus(times.look()) : times.look();
             nextNanos = earlier(nowNanos + pause.toNanos(), expiry(last));
         }
@@ -84,10 +85,10 @@ public final class Election {
     }
 
     /**
-     * A {@link Step.Write} succeeded.
+     * Reports a successful {@link Step.Write}.
      *
-     * @param lease with the version that it has now
-     * @param sentNanos before the request was sent
+     * @param lease the Lease with its new version
+     * @param sentNanos the time before the request was sent
      */
     public void wrote(LeaseRecord lease, long sentNanos, long nowNanos) {
         seen = new Sighting(lease, nowNanos);
@@ -100,20 +101,23 @@ public final class Election {
         nextNanos = sentNanos + times.retry().toNanos();
     }
 
-    /** A {@link Step.Write} was refused: the Lease has another version by now. */
+    /** Reports that a {@link Step.Write} failed because the Lease had changed. */
     public void refused(long nowNanos) {
         seen = null;
         upToDate = false;
         nextNanos = nowNanos;
     }
 
-    /** No answer, or one that says nothing about the Lease. A write may have been done or may still be. */
+    /** Reports a failure with an unknown outcome. A write may have been applied, or may still be. */
     public void failed(long nowNanos) {
         upToDate = false;
         nextNanos = nowNanos + times.retry().dividedBy(2).toNanos();
     }
 
-    /** What to write when this candidate goes, so that the next need not wait; null when it does not lead. Act no more before it. */
+    /**
+     * Returns the write that releases the Lease, or null if this candidate does not lead. Stop acting before sending
+     * it.
+     */
     public Step.@Nullable Write release() {
         Sighting last = seen;
         if (!leading || last == null) {
@@ -123,12 +127,15 @@ public final class Election {
         return new Step.Write(new LeaseRecord("", times.lease(), lease.transitions(), lease.version()));
     }
 
-    /** Counts the times that this candidate became the leader; 0 while it is not. It may be the leader and still not act. */
+    /**
+     * Returns how often this candidate has become the leader, or 0 if it does not lead. A leader may act only until
+     * {@link #actUntilNanos}.
+     */
     public long term() {
         return leading ? term : 0;
     }
 
-    /** Until when this candidate may act, if {@link #term} is not 0. */
+    /** Returns the deadline for acting, which is valid only if {@link #term} is not 0. */
     public long actUntilNanos() {
         return actUntilNanos;
     }
@@ -137,7 +144,7 @@ public final class Election {
         return lease.holder().equals(candidate);
     }
 
-    /** A Lease that is not there may have been deleted under a leader that acts. */
+    /** A missing Lease is not free, because it may have been deleted while a leader acts. */
     private static boolean isFree(LeaseRecord lease) {
         return lease.exists() && lease.holder().isEmpty();
     }

@@ -4,18 +4,18 @@ package net.statemesh.zone.plan.leader;
 import java.time.Duration;
 
 /**
- * The clockwork of an election.
+ * The timing of the leader election.
  *
- * @param lease how long after its last seen renewal a leader is waited for; whole seconds, as the Lease says it
- * @param actFor how long after sending a renewal that succeeded its sender may act; what is left of {@code lease} is the distance
- *     between one leader's last act and the next one's first: drift of clocks and requests under way
- * @param retry between two renewals
- * @param look between two looks at a Lease whose renewal is due: so late at most is the last renewal of a dead leader seen
+ * @param lease how long followers wait after the last renewal that they saw, in whole seconds
+ * @param actFor how long a leader may act after sending a successful renewal; the rest of {@code lease} is the
+ *     margin for clock drift and requests in flight
+ * @param retry the interval between renewals
+ * @param look the polling interval while a renewal is due
  */
 public record LeaseTimes(Duration lease, Duration actFor, Duration retry, Duration look) {
     /**
-     * A dead leader is followed within {@code lease} and {@code look}: 2.05 s. An API server that takes up to {@code actFor - retry} for
-     * a renewal interrupts nothing.
+     * A dead leader is replaced within {@code lease + look}, or 2.05 s. Renewals that take up to {@code actFor - retry}
+     * cause no interruption.
      */
     public static final LeaseTimes DEFAULT = new LeaseTimes(
             Duration.ofSeconds(2), Duration.ofMillis(1400), Duration.ofMillis(400), Duration.ofMillis(50));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: which of several masters leads. */
+/** The pure state machine of leader election. */
 @NullMarked
 package net.statemesh.zone.plan.leader;
 

@@ -24,14 +24,14 @@ import net.statemesh.zone.plan.AccountVolume;
 import net.statemesh.zone.plan.Confinement;
 
 /**
- * What stands beside one kubelet: a pod bound to its node, with an account that may read this node's part of the health protocol and
- * nothing else. One account for all, as a DaemonSet has it, could read the keys of every node.
+ * Builds a node's health member pod, with a service account that can read only that node's health Secret. A DaemonSet's
+ * shared account could read the keys of every node.
  */
 public final class MemberObjects {
     /** Value of {@link Labels#MANAGED_BY}. */
     public static final String COMPONENT = "statemesh-member";
 
-    /** Longer names would leave no room for what kubelets add in the names of log files. */
+    /** Leaves space for what kubelets append in log file names. */
     private static final int MAX_NAME_LENGTH = 150;
 
     private static final String RBAC = "rbac.authorization.k8s.io";
@@ -40,7 +40,7 @@ public final class MemberObjects {
 
     private MemberObjects() {}
 
-    /** Of the pod, its account and its binding. */
+    /** Returns the name of the pod, its service account and its RoleBinding. */
     public static String name(String node) {
         return Hostnames.shortened("member-" + node, MAX_NAME_LENGTH);
     }
@@ -52,7 +52,7 @@ public final class MemberObjects {
                 .build();
     }
 
-    /** To the role that the node itself has, too. */
+    /** Binds the service account to the node's own health Role. */
     public static RoleBinding binding(String node) {
         return new RoleBindingBuilder()
                 .withMetadata(metadata(node))
@@ -62,8 +62,8 @@ public final class MemberObjects {
     }
 
     /**
-     * Listens over UDP where the kubelet listens over TCP, so that nobody has to be told another address. It is never evicted and the last
-     * to be killed: without it a node is found dead much later.
+     * The member listens on the kubelet's port number over UDP, so no other address has to be published. It is never
+     * evicted and is killed last, because failure detection is much slower without it.
      */
     static Pod pod(Node node, NodeAgent.Address address, String image) {
         String name = node.getMetadata().getName();

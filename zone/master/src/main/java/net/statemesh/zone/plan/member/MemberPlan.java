@@ -16,22 +16,22 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.NodeLife;
 
 /**
- * Which members there should be: one beside each kubelet that is not StateMesh's own agent. Another image comes to one node after the
- * other, the next when the one before is heard again, so that a bad one silences one member and not all.
+ * Plans one health member pod for each node that has a kubelet instead of StateMesh's agent. A new image rolls out one
+ * node at a time, after the previous member sends heartbeats again, so a bad image breaks only one member.
  */
 public final class MemberPlan {
-    /** A pod that its kubelet has given up is replaced no sooner, lest the two fight. */
+    /** The minimum age at which a finished pod is replaced, which avoids a tight loop with its kubelet. */
     public static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /** What is to be done now; what else there is comes when this shows. */
+    /** An action on a member pod. */
     public sealed interface Step {
-        /** Make it, with account and binding. */
+        /** Creates the pod with its service account and RoleBinding. */
         record Place(Pod pod) implements Step {}
 
-        /** End it; another one follows. */
+        /** Deletes the pod, which a later plan recreates. */
         record Replace(Pod pod) implements Step {}
 
-        /** End it, with account and binding: no kubelet of the zone needs it. */
+        /** Deletes an unneeded pod with its service account and RoleBinding. */
         record Remove(Pod pod) implements Step {}
     }
 
@@ -47,9 +47,9 @@ public final class MemberPlan {
     }
 
     /**
-     * The same input gives the same steps.
+     * Returns the next steps.
      *
-     * @param members pods labelled {@link MemberObjects#COMPONENT}
+     * @param members the pods labelled {@link MemberObjects#COMPONENT}
      */
     public static List<Step> next(String image, Collection<Node> nodes, Collection<Pod> members, Instant now) {
         MemberPlan plan = new MemberPlan(image, members);
@@ -71,33 +71,33 @@ public final class MemberPlan {
         boolean works = pod != null && StatusConditions.isReady(pod) && NodeLife.isHeard(node);
         if (pod == null) {
             steps.add(new Step.Place(wanted));
-            unsettled |= isThere(node);
+            unsettled |= isNodeReady(node);
         } else if (pod.getMetadata().getDeletionTimestamp() != null) {
-            unsettled |= isThere(node);
+            unsettled |= isNodeReady(node);
         } else if (StatusConditions.isFinished(pod)) {
             if (!now.isBefore(
                     Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(PAUSE))) {
                 steps.add(new Step.Replace(pod));
             }
         } else if (isCurrent(pod, wanted)) {
-            unsettled |= isThere(node) && !works;
+            unsettled |= isNodeReady(node) && !works;
         } else if (works) {
             outdated.add(pod);
         } else {
-            // it has nothing to lose
+            // A broken member need not wait for its turn.
             steps.add(new Step.Replace(pod));
         }
     }
 
-    /** What else a version of StateMesh changes about the pod comes with another image. */
+    /** Compares only the image and arguments, since other changes come with a new image. */
     private static boolean isCurrent(Pod pod, Pod wanted) {
         Container is = pod.getSpec().getContainers().getFirst();
         Container should = wanted.getSpec().getContainers().getFirst();
         return is.getImage().equals(should.getImage()) && is.getArgs().equals(should.getArgs());
     }
 
-    /** Who is not there holds up nobody. */
-    private static boolean isThere(Node node) {
+    /** A node that is not ready does not block the rollout. */
+    private static boolean isNodeReady(Node node) {
         return NodeLife.of(node) == NodeLife.READY;
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: which kubelets need a pod beside them that speaks the health protocol, and what such a pod is. */
+/** Pure planning of the health member pods beside kubelets. */
 @NullMarked
 package net.statemesh.zone.plan.member;
 

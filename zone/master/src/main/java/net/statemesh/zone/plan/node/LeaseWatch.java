@@ -7,21 +7,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long nodes have been silent, by the master's own clock: what counts is when a renewal was seen, not what its time says, so that clocks
- * of nodes may be wrong. A node reports when a renewal was seen to change; before that nothing is known of it. A node is judged only after the master itself has watched it for the whole period without a gap; whenever the
- * master could not see (its start, an API server that was away, a machine that slept), every node starts anew.
- *
- * <p>Not safe for use by several threads.
+ * Measures how long nodes have not renewed their Leases. It uses the master's clock at the time a renewal is seen, so
+ * the nodes' clocks may be wrong. A node counts as reporting only after its renewal time was seen to change. Silence
+ * counts only while the master observes without a gap, so a restart, an API outage or a suspend resets it. Not
+ * thread-safe.
  */
 public final class LeaseWatch {
-    /** A node that has not renewed its lease for so long does not report. */
     public static final Duration SILENT_AFTER = Duration.ofSeconds(40);
-    /** A node that has been silent for so long is lost: its replicas are replaced. */
+    /** After this silence, a node's replicas are replaced. */
     public static final Duration LOST_AFTER = Duration.ofMinutes(5);
 
-    /** What the silence of a node means. */
+    /** A node's state according to its Lease. */
     public enum Verdict {
-        /** Neither a renewal nor a long enough silence was seen yet: whatever was said of the node before stays. */
+        /** Neither a renewal nor enough silence was seen, so the previous state stays. */
         UNDECIDED,
         REPORTS,
         SILENT,
@@ -33,9 +31,9 @@ public final class LeaseWatch {
     private final Map<String, Seen> seen = new HashMap<>();
 
     /**
-     * A lease as it is now.
+     * Records a Lease's current state.
      *
-     * @param renewal time that the node wrote; only compared for equality
+     * @param renewal the time that the node wrote, compared only for equality
      * @param nowNanos the master's monotonic clock
      */
     public void observe(String node, @Nullable String renewal, long nowNanos) {
@@ -47,12 +45,12 @@ public final class LeaseWatch {
         }
     }
 
-    /** The master could not see for a while: no silence until now counts. */
+    /** Restarts all timers after a gap in observation. */
     public void startAnew(long nowNanos) {
         seen.replaceAll((node, before) -> new Seen(before.renewal(), nowNanos, false, before.renewals()));
     }
 
-    /** How many were seen so far. */
+    /** Returns the number of renewals seen. */
     public long renewals(String node) {
         Seen last = seen.get(node);
         return last == null ? 0 : last.renewals();
@@ -62,7 +60,7 @@ public final class LeaseWatch {
         seen.remove(node);
     }
 
-    /** A node that was never observed is taken note of. */
+    /** Returns the verdict, and starts the timer of an unknown node. */
     public Verdict judge(String node, long nowNanos) {
         observe(node, null, nowNanos);
         Seen last = seen.get(node);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: which nodes still report. */
+/** Pure tracking of node Lease renewals. */
 @NullMarked
 package net.statemesh.zone.plan.node;
 

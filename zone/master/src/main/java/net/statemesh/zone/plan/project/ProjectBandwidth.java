@@ -11,14 +11,14 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.project.ProjectSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the pods of a project to the bandwidth of its quota, by the annotations that nodes follow. */
+/** Applies a project's bandwidth quota to pods through the bandwidth annotations. */
 public final class ProjectBandwidth {
     private static final List<String> ANNOTATIONS =
             List.of("kubernetes.io/egress-bandwidth", "kubernetes.io/ingress-bandwidth");
 
     private ProjectBandwidth() {}
 
-    /** A pod that is about to be made; what it asks for itself stays where it is less. */
+    /** Caps a new pod's bandwidth, and keeps a lower value of its own. */
     public static Pod held(Pod pod, @Nullable ProjectSpec project) {
         Quantity most = project == null || project.quota() == null
                 ? null

@@ -54,7 +54,11 @@ public final class ProjectObjects {
         this(project, List.of());
     }
 
-    /** @param members the users who may read the Project besides its owner */
+    /**
+     * Creates the builder.
+     *
+     * @param members the users who may read the Project besides its owner
+     */
     public ProjectObjects(Project project, List<String> members) {
         this.members = List.copyOf(members);
         this.selfService = project.getMetadata().getLabels().containsKey(ConsoleNames.SELF_SERVICE_LABEL);
@@ -73,9 +77,9 @@ public final class ProjectObjects {
     }
 
     /**
-     * Into the project's pods comes only what is sent by the project itself, or by the zone's own components.
+     * Builds the policy that admits only traffic from the project and the zone's components.
      *
-     * @param apart names of applications that have a policy of their own for what comes in; policies only ever add to each other
+     * @param apart the applications with their own ingress policy, which are excluded because policies are additive
      */
     public NetworkPolicy networkPolicy(Collection<String> apart) {
         List<LabelSelectorRequirement> others = apart.isEmpty()
@@ -86,7 +90,7 @@ public final class ProjectObjects {
                 .withMetadata(metadata())
                 .withNewSpec()
                 .withNewPodSelector()
-                .withMatchLabels(walled())
+                .withMatchLabels(isolatedPodLabels())
                 .withMatchExpressions(others)
                 .endPodSelector()
                 .withPolicyTypes("Ingress")
@@ -105,12 +109,12 @@ public final class ProjectObjects {
                 .build();
     }
 
-    /** The namespace {@code default} may hold pods of somebody else, which are none of the zone's business. */
-    private Map<String, String> walled() {
+    /** The namespace {@code default} may hold pods that do not belong to the zone. */
+    private Map<String, String> isolatedPodLabels() {
         return name.equals(SystemNames.DEFAULT_PROJECT) ? Map.of(Labels.PROJECT, name) : Map.of();
     }
 
-    /** Empty when nothing is bounded. */
+    /** Returns empty if the project has no limits. */
     public Optional<ResourceQuota> resourceQuota() {
         ProjectQuota quota = spec.quota();
         Map<String, Quantity> hard = new LinkedHashMap<>(selfService ? ObjectCounts.limits() : Map.of());

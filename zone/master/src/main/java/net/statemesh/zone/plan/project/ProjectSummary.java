@@ -17,7 +17,7 @@ import net.statemesh.zone.plan.Conditions;
 import net.statemesh.zone.plan.application.Allowance;
 import org.jspecify.annotations.Nullable;
 
-/** Says how a project is doing. */
+/** Computes a project's status. */
 public final class ProjectSummary {
     /** Every project stores the message, and is written again when it changes. */
     private static final int MAX_NAMED_NODES = 10;
@@ -28,9 +28,9 @@ public final class ProjectSummary {
     private final List<String> unwalled;
 
     /**
-     * Of one project at one moment.
+     * Creates the summary.
      *
-     * @param unwalled nodes that do not enforce network policies
+     * @param unwalled the nodes that do not enforce network policies
      */
     public ProjectSummary(Project project, String actor, Instant now, List<String> unwalled) {
         this.project = project;
@@ -59,7 +59,7 @@ public final class ProjectSummary {
                         + "' exists that belongs to no project: choose another name, or delete that namespace");
     }
 
-    /** What is left to end, for people. */
+    /** Returns the status during deletion, with a message about what remains. */
     public ProjectStatus deleting(String left) {
         return status(ProjectPhase.DELETING, null, false, Reason.DELETING, left);
     }
@@ -75,7 +75,7 @@ public final class ProjectSummary {
                         unwalled.isEmpty() ? Reason.POLICIES_ENFORCED : Reason.DATAPATH_ABSENT,
                         unwalled.isEmpty()
                                 ? null
-                                : "network policies are written down, but StateMesh does not enforce them on "
+                                : "network policies exist, but StateMesh does not enforce them on "
                                         + namedNodes());
         return new ProjectStatus(
                 phase, Objects.requireNonNullElse(project.getMetadata().getGeneration(), 0L), usage, conditions.list());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: what a project consists of, and how it is doing. */
+/** Pure computation of a project's objects and status. */
 @NullMarked
 package net.statemesh.zone.plan.project;
 

@@ -9,24 +9,24 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /**
- * Which applications may move replicas away from expelled nodes now. Those replicas still serve, so there is no hurry that would be worth starting
- * all their successors at once. Not safe for use by several threads.
+ * Limits how many applications move replicas off expelled nodes at once. Those replicas still serve, so their
+ * replacements need not all start together. Not thread-safe.
  *
- * @param <K> names an application
+ * @param <K> the key of an application
  */
 public final class Moves<K> {
-    /** Applications that move at a time, for each node that can take their replicas. Each moves one replica after the other. */
+    /** The concurrent applications per available node. Each moves one replica at a time. */
     public static final int PER_NODE = 2;
 
-    /** One that is not through by then, for want of room perhaps, goes on without holding up the others. */
+    /** A move that takes longer, for example for lack of capacity, continues without using a slot. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Map<K, Instant> since = new HashMap<>();
 
     /**
-     * Those whose turn it is; they keep it while they are among the stranded.
+     * Returns the applications that may move. Each keeps its turn while it is stranded.
      *
-     * @param stranded all that have replicas on such nodes, the most urgent first
+     * @param stranded the applications with replicas on expelled nodes, most urgent first
      */
     public Set<K> next(SequencedSet<K> stranded, int nodes, Instant now) {
         since.keySet().retainAll(stranded);

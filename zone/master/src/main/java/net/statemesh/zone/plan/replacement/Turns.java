@@ -14,16 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Turns in which the replicas of dead nodes are replaced. When many nodes die at once, the others have room for a few starts at a time
- * only; more would slow each other down until none becomes ready in time. So no more than {@link #STARTING_PER_NODE} for each node that
- * is left are on their way at once: those of higher priority first, then of the application that serves least.
- *
- * <p>Not safe for use by several threads.
+ * Limits and orders the replacement of dead nodes' replicas. Too many concurrent starts would slow each other until
+ * none became ready in time, so at most {@link #STARTING_PER_NODE} per remaining node start at once. Higher priority
+ * goes first, and then the application with the fewest ready replicas. Not thread-safe.
  */
 public final class Turns {
-    /** Replacements on their way to ready at a time, for each ready node. */
     public static final int STARTING_PER_NODE = 8;
-    /** A replacement that is not ready by then holds up no other; nor does an application that does not take its turn. */
+    /** The time after which an unready replacement or an unused turn frees its slot. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private record Need(String application, int priority, int ready, int missing) {
@@ -35,20 +32,18 @@ public final class Turns {
 
     private final TreeSet<Need> order = new TreeSet<>(Need.ORDER);
     private final Map<String, Need> needs = new HashMap<>();
-    /** Since when each application could have made a replica, and has not asked. */
+    /** When each application was offered a turn that it has not taken. */
     private final Map<String, Instant> offered = new HashMap<>();
 
-    /** When each replacement that is on its way began, by name, by application. */
+    /** The start times of pending replacements, by application and pod name. */
     private final Map<String, Map<String, Instant>> starting = new LinkedHashMap<>();
 
     private int startingCount;
 
     /**
-     * An application lost replicas, and is not to be passed by those that ask earlier.
+     * Sets how many replicas an application must create, which reserves its place in the order.
      *
-     * @param priority larger goes first
-     * @param ready replicas that serve
-     * @param missing replicas that have to be made
+     * @param priority higher values go first
      */
     public void need(String application, int priority, int ready, int missing) {
         Need before = needs.remove(application);
@@ -63,7 +58,7 @@ public final class Turns {
         }
     }
 
-    /** How many replicas an application may make now, of those it needs. */
+    /** Returns how many replicas the application may create now. */
     public int granted(String application, int nodes, Instant now) {
         Need own = needs.get(application);
         if (own == null) {
@@ -81,14 +76,14 @@ public final class Turns {
         return 0;
     }
 
-    /** The application makes a replacement of this name. */
+    /** Records that a replacement was created. */
     public void started(String application, String replica, Instant now) {
         Instant before =
                 starting.computeIfAbsent(application, first -> new HashMap<>()).put(replica, now);
         startingCount += before == null ? 1 : 0;
     }
 
-    /** Of an application's replacements, only these are still on their way; whether others made room. */
+    /** Keeps only these of the application's pending replacements, and returns whether slots were freed. */
     public boolean onTheirWay(String application, Set<String> replicas) {
         Map<String, Instant> own = starting.get(application);
         if (own == null) {
@@ -103,7 +98,7 @@ public final class Turns {
         return own.size() < before;
     }
 
-    /** Applications that may make at least one replica now, those that go first first. */
+    /** Returns the applications that may create a replica now, in order. */
     public List<String> next(int nodes, Instant now) {
         expire(now);
         List<String> next = new ArrayList<>();
@@ -116,28 +111,27 @@ public final class Turns {
         return next;
     }
 
-    /** The application is no more, or has lost nothing. */
     public void forget(String application) {
         need(application, 0, 0, 0);
         onTheirWay(application, Set.of());
     }
 
-    /** Whether nobody lost anything. */
+    /** Returns whether no replacement is needed or pending. */
     public boolean isIdle() {
         return needs.isEmpty() && startingCount == 0;
     }
 
-    /** Kept free for an application whose turn it is, unless it does not take it. */
+    /** Returns the slots reserved for an application until its turn expires. */
     private int reserved(Need need, Instant now) {
         Instant since = offered.computeIfAbsent(need.application(), first -> now);
-        return isPatient(since, now) ? need.missing() : 0;
+        return isWithinTimeout(since, now) ? need.missing() : 0;
     }
 
     private void expire(Instant now) {
         for (Iterator<Map<String, Instant>> each = starting.values().iterator(); each.hasNext(); ) {
             Map<String, Instant> replicas = each.next();
             int before = replicas.size();
-            replicas.values().removeIf(since -> !isPatient(since, now));
+            replicas.values().removeIf(since -> !isWithinTimeout(since, now));
             startingCount -= before - replicas.size();
             if (replicas.isEmpty()) {
                 each.remove();
@@ -145,7 +139,7 @@ public final class Turns {
         }
     }
 
-    private static boolean isPatient(Instant since, Instant now) {
+    private static boolean isWithinTimeout(Instant since, Instant now) {
         return Duration.between(since, now).compareTo(PATIENCE) < 0;
     }
 }

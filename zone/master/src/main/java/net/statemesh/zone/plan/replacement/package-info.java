@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Who replaces replicas of dead nodes first, and how many at a time. Pure. */
+/** Pure rate limits for replacing the replicas of dead and expelled nodes. */
 @NullMarked
 package net.statemesh.zone.plan.replacement;
 

@@ -4,19 +4,19 @@ package net.statemesh.zone.plan.run;
 import net.statemesh.api.run.RunStatus;
 
 /**
- * What follows from one look at a run.
+ * The result of planning a run.
  *
- * @param status as it is once the step is done
+ * @param status the status after the step
  */
 public record RunPlan(Step step, RunStatus status) {
-    /** What is to be done to its pod. */
+    /** The action on the run's pod. */
     public enum Step {
         NOTHING,
         CREATE,
-        /** By its node, which keeps the output and tells how it ended. */
+        /** Has the node stop the pod, which preserves its output and exit status. */
         STOP,
         DELETE,
-        /** Nobody is there to confirm its end. */
+        /** Force-deletes the pod, because its node cannot confirm the deletion. */
         DELETE_AT_ONCE
     }
 }

@@ -25,15 +25,15 @@ import net.statemesh.zone.plan.application.LastWords;
 import net.statemesh.zone.plan.run.RunPlan.Step;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a run needs next. Whatever happens to its pod, it never gets a second one: nobody knows what the first has done. */
+/** Plans a run's next step. A run never gets a second pod, because the first may have done part of the work. */
 public final class RunPlanner {
-    /** A registry, a secret or a release may be away for so long. */
+    /** How long a registry, Secret or release may be unavailable. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** A node that returns has gone on with the command, and nothing waits to take its place. */
+    /** How long to wait for a dead node, which may return with the command still running. */
     static final Duration NODE_PATIENCE = Duration.ofMinutes(1);
 
-    private static final Set<String> HOPELESS =
+    private static final Set<String> FATAL_REASONS =
             Set.of(Reason.INVALID, Reason.IMAGE_PULL_FAILED, Reason.SECRET_MISSING, Reason.CONTAINER_NOT_STARTED);
 
     private final Run run;
@@ -49,9 +49,9 @@ public final class RunPlanner {
     }
 
     /**
-     * For a run that has no pod.
+     * Plans a run that has no pod.
      *
-     * @param refusal what the API server said when it refused the pod just now; empty when it did not
+     * @param refusal the API server's message if it has just rejected the pod, or else empty
      */
     public static RunPlan withoutPod(Run run, RunPod wanted, String refusal, Instant now) {
         return new RunPlanner(run, null, now).withoutPod(wanted, refusal);
@@ -119,7 +119,7 @@ public final class RunPlanner {
             return run.getSpec().cancelled() && !isStopping ? Step.STOP : Step.NOTHING;
         }
         if (!before.phase().isOver()) {
-            return Step.NOTHING; // the reason is written first
+            return Step.NOTHING; // The reason is written before the pod is deleted.
         }
         return !node.reports()
                 ? Step.DELETE_AT_ONCE
@@ -149,12 +149,12 @@ public final class RunPlanner {
         };
     }
 
-    /** Or failed, where waiting is of no use any more. */
+    /** Returns Pending, or Failed if the run was cancelled or has waited too long. */
     private RunStatus pending(@Nullable String reason, @Nullable String message) {
         if (run.getSpec().cancelled()) {
             return failed(Reason.RUN_CANCELLED, "it was cancelled before it began");
         }
-        if (reason != null && HOPELESS.contains(reason) && hasLasted(reason, PATIENCE)) {
+        if (reason != null && FATAL_REASONS.contains(reason) && hasLasted(reason, PATIENCE)) {
             return failed(reason, message);
         }
         Instant made = Instant.parse(run.getMetadata().getCreationTimestamp());

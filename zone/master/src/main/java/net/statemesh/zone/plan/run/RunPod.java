@@ -40,10 +40,10 @@ public sealed interface RunPod {
     record Impossible(String why) implements RunPod {}
 
     /**
-     * As the run and its application are now.
+     * Builds the pod from the current run and application.
      *
-     * @param application of the name that the run gives, where there is one
-     * @param releases of that application
+     * @param application the run's application, if it exists
+     * @param releases that application's releases
      */
     static RunPod of(Run run, @Nullable Application application, List<Release> releases, ZoneSettings zone) {
         RunSpec spec = run.getSpec();
@@ -106,7 +106,7 @@ public sealed interface RunPod {
                 .withSpec(PodBlueprint.podSpec(alike, id, zone))
                 .editSpec()
                 .withRestartPolicy("Never")
-                // by the node, so that it holds while the master is away
+                // The node enforces the timeout, even while the master is unavailable.
                 .withActiveDeadlineSeconds(run.getSpec().timeoutSeconds().longValue())
                 .addNewReadinessGate(NEVER_READY)
                 .endSpec()

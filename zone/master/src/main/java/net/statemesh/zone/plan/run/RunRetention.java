@@ -13,12 +13,12 @@ import net.statemesh.api.run.Run;
 import net.statemesh.api.run.RunSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Which runs that are over go, and their output with them. */
+/** Chooses the finished runs to delete, together with their output. */
 public final class RunRetention {
-    /** Of each schedule, of an application's release commands, and of what was started by hand. */
+    /** The limit for each schedule, for release commands, and for manual runs. */
     static final int KEPT_OF_A_KIND = 10;
 
-    /** Whoever started it may still be reading. */
+    /** The user who started a run may still be reading its output. */
     static final Duration KEPT_AT_LEAST = Duration.ofMinutes(5);
 
     static final Duration KEPT_AT_MOST = Duration.ofDays(7);
@@ -30,7 +30,7 @@ public final class RunRetention {
 
     private RunRetention() {}
 
-    /** Never the newest one of a schedule or of the release command: it says that this was done. */
+    /** Never includes the newest run of a schedule or release command, which records that it has run. */
     public static List<Run> surplus(Collection<Run> runs, Instant now) {
         List<Run> surplus = new ArrayList<>();
         runs.stream()
@@ -51,7 +51,7 @@ public final class RunRetention {
         return surplus;
     }
 
-    /** Not by the clock, where something else gives an order. */
+    /** Orders by release number or due time if there is one, rather than by the clock. */
     private static long rank(Run run) {
         RunSpec spec = run.getSpec();
         Long order = RunSpec.RELEASE.equals(spec.cause()) ? spec.release() : spec.dueEpochSecond();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure: what becomes of a run, and which ones are kept. */
+/** Pure planning of runs and their retention. */
 @NullMarked
 package net.statemesh.zone.plan.run;
 

@@ -9,13 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.zone.plan.LabelSelectors;
 
-/** Who controls what: an owner takes what its selector matches and nobody controls, and lets go of what it matches no more. */
+/** Adopts the orphans that match an owner's selector, and releases its objects that no longer match. */
 public final class Adoption {
     private static final ObjectMapper COPIES = new ObjectMapper();
 
     private Adoption() {}
 
-    /** What the owner controls, oldest first. Whoever finds steps in the plan afterwards ends it there, since this is about to change. */
+    /**
+     * Returns the owner's objects, oldest first. If this adds writes to the plan, the caller must stop planning,
+     * because the result is about to change.
+     */
     public static <T extends HasMetadata> List<T> claim(
             HasMetadata owner, LabelSelector selector, Class<T> kind, Stock stock, WorkloadPlan plan) {
         String namespace = owner.getMetadata().getNamespace();
@@ -28,7 +31,7 @@ public final class Adoption {
                     .filter(object -> LabelSelectors.matches(selector, object) && !Metadata.isDeleting(object))
                     .toList();
             if (!orphans.isEmpty()) {
-                // it may be this very owner whose deletion has left them behind on purpose
+                // The owner may have been deleted in a way that orphaned them on purpose.
                 plan.add(new Write.Confirm(owner));
                 orphans.forEach(object -> plan.add(owned(object, kind, owner, true)));
             }

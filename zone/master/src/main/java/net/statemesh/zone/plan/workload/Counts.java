@@ -4,18 +4,17 @@ package net.statemesh.zone.plan.workload;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as specs and statuses have them. */
+/** Converts the optional counts and percentages of specs and statuses. */
 public final class Counts {
     private static final int WHOLE = 100;
 
     private Counts() {}
 
-    /** Absent means none. */
     public static int of(@Nullable Integer field) {
         return field == null ? 0 : field;
     }
 
-    /** For a field that Kubernetes leaves out when it is 0. */
+    /** Returns null for 0, which Kubernetes omits. */
     public static @Nullable Integer unlessZero(long count) {
         return count == 0 ? null : (Integer) bounded(count);
     }
@@ -24,12 +23,12 @@ public final class Counts {
         return Math.clamp(count, 0, Integer.MAX_VALUE);
     }
 
-    /** A number, or a percentage of the total. */
+    /** Resolves a number or a percentage of the total. */
     public static int roundedUp(@Nullable IntOrString share, int total, int absent) {
         return share == null ? absent : scaled(share, total, WHOLE - 1);
     }
 
-    /** A number, or a percentage of the total. */
+    /** Resolves a number or a percentage of the total. */
     public static int roundedDown(@Nullable IntOrString share, int total, int absent) {
         return share == null ? absent : scaled(share, total, 0);
     }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what any object says about itself, where Kubernetes leaves out what is empty. */
+/** Null-safe accessors for object metadata. */
 public final class Metadata {
     private Metadata() {}
 
@@ -31,7 +31,7 @@ public final class Metadata {
         return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
     }
 
-    /** An annotation that is a count; -1 when it is absent or none. */
+    /** Returns a numeric annotation, or -1 if it is absent or invalid. */
     public static long number(HasMetadata object, String annotation) {
         try {
             return Math.max(-1, Long.parseLong(annotations(object).getOrDefault(annotation, "-1")));
@@ -48,12 +48,12 @@ public final class Metadata {
         return time(object.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH);
     }
 
-    /** Those made in the same second go by their names. */
+    /** Breaks ties by name. */
     public static <T extends HasMetadata> Comparator<T> oldestFirst() {
         return Comparator.<T, Instant>comparing(Metadata::created).thenComparing(Metadata::name);
     }
 
-    /** RFC 3339; empty when it is absent or malformed. */
+    /** Parses RFC 3339, or returns empty if the text is absent or malformed. */
     public static Optional<Instant> time(@Nullable String text) {
         try {
             return Optional.ofNullable(text).map(Instant::parse);
@@ -68,12 +68,12 @@ public final class Metadata {
                 .findFirst();
     }
 
-    /** Empty text when it has no controller. */
+    /** Returns an empty string if there is no controller. */
     public static String controllerUid(HasMetadata object) {
         return controller(object).map(OwnerReference::getUid).orElse("");
     }
 
-    /** What an object carries that this one controls. */
+    /** Builds a controller reference to the owner. */
     public static OwnerReference asController(HasMetadata owner) {
         return new OwnerReference(owner.getApiVersion(), true, true, owner.getKind(), name(owner), uid(owner));
     }

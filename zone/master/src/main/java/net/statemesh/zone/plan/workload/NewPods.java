@@ -27,11 +27,11 @@ import net.statemesh.zone.plan.LabelSelectors;
 import net.statemesh.zone.plan.application.MountBlueprint;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 
-/** Makes the pods of one workload from its template; in a project they are confined as the replicas of applications are. */
+/** Creates a workload's pods from its template. In a project, they are restricted like an application's replicas. */
 public final class NewPods {
     private static final int SUFFIX_LENGTH = 5;
-    /** Routers, walls and the scheduler believe them. */
-    private static final List<String> MASTERS_LABELS = List.of(Labels.APPLICATION, Labels.APPLICATION_ID, Run.LABEL);
+    /** Reserved labels, which routers, network policies and the scheduler trust. */
+    private static final List<String> RESERVED_LABELS = List.of(Labels.APPLICATION, Labels.APPLICATION_ID, Run.LABEL);
 
     private final HasMetadata owner;
     private final LabelSelector selector;
@@ -49,7 +49,7 @@ public final class NewPods {
         this.refusal = scene.refusal();
     }
 
-    /** A pod that says what the template says, to be changed and then given to {@link #create}. */
+    /** Builds a pod from the template, to be adjusted and passed to {@link #create}. */
     public Pod from(PodTemplateSpec template, String name) {
         ObjectMeta given = Objects.requireNonNullElseGet(template.getMetadata(), ObjectMeta::new);
         return new PodBuilder()
@@ -67,9 +67,10 @@ public final class NewPods {
     }
 
     /**
-     * A name that looks random and is not: whoever sees the owner at the same version draws the same ones, so a request that arrives twice makes one pod.
+     * Generates an unused name from the owner's UID and resource version, so that a repeated request creates only one
+     * pod.
      *
-     * @param infix stands before the drawn letters: empty, or a text that ends with a dash
+     * @param infix empty, or a text that ends with a dash, placed before the generated suffix
      */
     public String freeName(String infix) {
         String seed = Metadata.uid(owner) + "/" + owner.getMetadata().getResourceVersion() + "/";
@@ -82,17 +83,16 @@ public final class NewPods {
                 .orElseThrow();
     }
 
-    /** Whether this plan may make another one. */
     public boolean mayCreate() {
         return refusal.isEmpty() && made < WorkloadPlan.MAX_CREATES && !Metadata.isDeleting(owner);
     }
 
-    /** Why no pod can be made now; empty when nothing is known against it. */
+    /** Returns why no pod can be created now, or an empty string. */
     public String refusal() {
         return refusal;
     }
 
-    /** Adds its creation to the plan, unless it cannot be made. */
+    /** Adds the pod's creation to the plan, if it is allowed. */
     public void create(Pod pod) {
         if (!mayCreate()) {
             return;
@@ -103,14 +103,14 @@ public final class NewPods {
             plan.tell(Note.warning(WorkloadReason.FAILED_CREATE, refusal));
             return;
         }
-        leadToCopies(pod);
+        preferVolumeNodes(pod);
         made++;
         plan.add(
                 new Write.Create(pod),
                 Note.normal(WorkloadReason.SUCCESSFUL_CREATE, "Created pod: " + Metadata.name(pod)));
     }
 
-    /** Lets the scheduler choose this node and no other, if all else that the pod asks for holds there. */
+    /** Restricts the pod to this node by affinity, so that the scheduler still applies its filters. */
     public static void pin(Pod pod, String node) {
         NodeSelectorTerm named = new NodeSelectorTermBuilder()
                 .addNewMatchField()
@@ -123,7 +123,7 @@ public final class NewPods {
         pod.getSpec().setNodeName(null);
     }
 
-    /** The node that {@link #pin} has chosen. */
+    /** Returns the node set by {@link #pin}. */
     public static Optional<String> pinnedTo(Pod pod) {
         return Stream.ofNullable(pod.getSpec().getAffinity())
                 .flatMap(affinity -> Stream.ofNullable(affinity.getNodeAffinity()))
@@ -135,12 +135,12 @@ public final class NewPods {
     }
 
     private String objection(Pod pod) {
-        return MASTERS_LABELS.stream()
+        return RESERVED_LABELS.stream()
                 .filter(Metadata.labels(pod)::containsKey)
                 .findFirst()
                 .map(label -> "spec.template.metadata.labels has " + label
                         + ", which only pods of applications may have; remove it")
-                // it would be let go of at once, and another one made
+                // A pod that does not match would be released and recreated endlessly.
                 .orElseGet(() -> LabelSelectors.matches(selector, pod)
                         ? ""
                         : "spec.selector is '" + LabelSelectors.text(selector)
@@ -168,8 +168,8 @@ public final class NewPods {
         }
     }
 
-    /** Reads need no network where a copy is. */
-    private void leadToCopies(Pod pod) {
+    /** Prefers the nodes with replicas of the pod's volumes, where reads are local. */
+    private void preferVolumeNodes(Pod pod) {
         String nodes = pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
                 .flatMap(source -> scene

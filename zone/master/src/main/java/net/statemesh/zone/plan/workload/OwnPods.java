@@ -20,12 +20,12 @@ import net.statemesh.zone.plan.application.Replica;
 import net.statemesh.zone.plan.application.Roster;
 import org.jspecify.annotations.Nullable;
 
-/** The pods that one workload has: how they are, and the steps that end them. */
+/** The state of one workload's pods, with operations that add their deletion to the plan. */
 public final class OwnPods {
-    /** Only words about a container that does not answer depend on it. */
+    /** Affects only the diagnosis of an unready container. */
     private static final Duration STARTING = Duration.ofMinutes(10);
-    /** Between two looks at a budget that allows no eviction. */
-    private static final Duration BUDGET_LOOKS = Duration.ofSeconds(2);
+    /** The retry interval for an eviction that a budget forbids. */
+    private static final Duration EVICTION_RETRY = Duration.ofSeconds(2);
 
     private final Map<String, Pod> byUid = new HashMap<>();
     private final Set<String> ended = new HashSet<>();
@@ -34,7 +34,11 @@ public final class OwnPods {
     private final Scene scene;
     private final WorkloadPlan plan;
 
-    /** @param minReadySeconds how long a pod must have been ready to be available */
+    /**
+     * Creates the view.
+     *
+     * @param minReadySeconds how long a pod must be ready to count as available
+     */
     public OwnPods(List<Pod> pods, @Nullable Integer minReadySeconds, Scene scene, WorkloadPlan plan) {
         pods.forEach(pod -> byUid.put(Metadata.uid(pod), pod));
         this.roster = new Roster(pods, scene.nodes(), scene.drainedBy(), scene.now(), STARTING);
@@ -47,7 +51,7 @@ public final class OwnPods {
         return roster;
     }
 
-    /** In the order of their names. */
+    /** Returns the pods sorted by name. */
     public List<Replica> all() {
         return roster.replicas();
     }
@@ -56,12 +60,12 @@ public final class OwnPods {
         return Objects.requireNonNull(byUid.get(replica.uid()));
     }
 
-    /** Whether it was told to end, before or by this plan. */
+    /** Returns whether it is terminating or this plan deletes it. */
     public boolean isEnding(Replica replica) {
         return ended.contains(replica.uid()) || Metadata.isDeleting(pod(replica));
     }
 
-    /** Whether it counts as one of the wanted, after the steps so far. */
+    /** Returns whether it still counts towards the desired pods. */
     public boolean holdsItsPlace(Replica replica) {
         return roster.holdsItsPlace(replica) && !isEnding(replica);
     }
@@ -70,7 +74,7 @@ public final class OwnPods {
         return replica.ready() && !isEnding(replica);
     }
 
-    /** Whether it has been ready for long enough; the plan comes back when it will have been. */
+    /** Returns whether it has been ready for minReadySeconds, and schedules a recheck if that time is pending. */
     public boolean isAvailable(Replica replica) {
         if (!isReady(replica) || minReady.isZero()) {
             return isReady(replica);
@@ -83,7 +87,7 @@ public final class OwnPods {
         return !left.isPositive();
     }
 
-    /** Ends those that have ended for good, and those whose node will not come back. */
+    /** Deletes finished pods and those on gone or lost nodes. */
     public void endUnfit() {
         for (Replica replica : all()) {
             roster.unfit(replica).ifPresent(reason -> end(replica, reason));
@@ -91,17 +95,17 @@ public final class OwnPods {
         }
     }
 
-    /** Ends it for one of {@link Reason}: at once where no agent would confirm its end. */
+    /** Deletes the pod for a {@link Reason}, by force if its node cannot confirm it. */
     public void end(Replica replica, String reason) {
         end(replica, reason, roster.nobodyIsLeft(replica));
     }
 
-    /** Tells it to end; the pod is there, and its name taken, until its node confirms. */
+    /** Deletes the pod gracefully, so its name stays taken until its node confirms. */
     public void endByItsNode(Replica replica, String reason) {
         end(replica, reason, false);
     }
 
-    /** Moves it off a drained node, unless a disruption budget is against that now. */
+    /** Evicts the pod from a draining node if its disruption budgets allow it. */
     public void evict(Replica replica) {
         Pod pod = pod(replica);
         Optional<PodDisruptionBudget> spent =
@@ -119,7 +123,7 @@ public final class OwnPods {
         } else if (ended.add(replica.uid())) {
             plan.add(new Write.Delete(pod, Write.Manner.BY_EVICTION), note(replica, Reason.NODE_DRAINED));
         }
-        plan.recheck(BUDGET_LOOKS);
+        plan.recheck(EVICTION_RETRY);
     }
 
     private void end(Replica replica, String reason, boolean atOnce) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.StatusConditions;
 
-/** How far a pod has come. */
+/** Accessors for a pod's lifecycle state. */
 public final class Pods {
     public static final String SUCCEEDED = "Succeeded";
     public static final String FAILED = "Failed";
@@ -25,12 +25,12 @@ public final class Pods {
         return StatusConditions.isFinished(pod);
     }
 
-    /** Whether its end is confirmed or was forced. */
+    /** Returns whether its termination was confirmed or forced. */
     public static boolean waitsForFinalizersOnly(Pod pod) {
         return Metadata.isDeleting(pod) && Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L);
     }
 
-    /** Of init containers and containers. */
+    /** Returns the statuses of init and regular containers. */
     public static Stream<ContainerStatus> containers(Pod pod) {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> Stream.concat(

@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The templates that a StatefulSet or DaemonSet has had, as the ControllerRevisions that {@code kubectl rollout history} and {@code undo} read. */
+/**
+ * The template history of a StatefulSet or DaemonSet, stored in the ControllerRevisions that {@code kubectl rollout}
+ * reads.
+ */
 public final class Revisions {
-    /** On pods and revisions. */
+    /** The label on pods and revisions. */
     public static final String LABEL = "controller-revision-hash";
 
     private static final String DIRECTIVE = "$patch";
@@ -30,7 +33,7 @@ public final class Revisions {
     private final WorkloadPlan plan;
     private final List<ControllerRevision> all;
 
-    /** May add steps of {@link Adoption}. */
+    /** Loads the revisions, and may add {@link Adoption} writes to the plan. */
     public Revisions(HasMetadata owner, LabelSelector selector, Stock stock, WorkloadPlan plan) {
         this.owner = owner;
         this.stock = stock;
@@ -40,7 +43,9 @@ public final class Revisions {
                 .toList();
     }
 
-    /** The revision of this template; empty while the plan has to make it first. One that returns gets the next number. */
+    /**
+     * Returns the template's revision, or plans its creation and returns empty. A reused revision gets the next number.
+     */
     public Optional<ControllerRevision> newest(PodTemplateSpec template) {
         String hash = Templates.hash(template);
         String free = Templates.freeHash(owner, hash, ControllerRevision.class, stock);
@@ -64,7 +69,7 @@ public final class Revisions {
                 .findFirst();
     }
 
-    /** Deletes the oldest of those that are not in use. */
+    /** Deletes the oldest unused revisions beyond the limit. */
     public void prune(@Nullable Integer limit, Predicate<ControllerRevision> inUse) {
         List<ControllerRevision> unused = all.stream().filter(inUse.negate()).toList();
         unused.stream()
@@ -84,7 +89,7 @@ public final class Revisions {
                 : new PodTemplateSpec();
     }
 
-    /** Its data is the patch that brings the template back. */
+    /** A revision's data is the patch that restores the template. */
     private ControllerRevision revision(PodTemplateSpec template, String hash, long number) {
         ObjectNode replacing = Templates.JSON.valueToTree(template);
         Map<?, ?> patch = Templates.JSON.convertValue(replacing.put(DIRECTIVE, "replace"), Map.class);

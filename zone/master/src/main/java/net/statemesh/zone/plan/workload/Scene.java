@@ -15,12 +15,12 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.plan.Conditions;
 
 /**
- * Everything that the planner of one workload looks at. The stock has all that any master wrote; what others wrote may be missing.
+ * The complete input of a workload's planner.
  *
- * @param nodes what each node is now, by name
- * @param fenced whether a dead node has certainly let go of what only one node may hold
- * @param drainedBy who wants this workload's pods moved away from a node now; empty: nobody
- * @param refusal what the API server said when it refused to make something for this workload just now; empty when it did not
+ * @param stock has all writes of masters, but may lag behind other writers
+ * @param fenced whether a dead node has certainly released its exclusive resources
+ * @param drainedBy returns the actor that wants this workload off a node, if any
+ * @param refusal the API server's message if it has just rejected a creation, or else empty
  */
 public record Scene(
         Stock stock,
@@ -31,13 +31,12 @@ public record Scene(
         String refusal,
         Instant now) {
 
-    /** The project whose namespace an object is in. */
+    /** Returns the project of the object's namespace. */
     public Optional<ProjectSpec> project(HasMetadata object) {
         return stock.find(Project.class, "", object.getMetadata().getNamespace())
                 .map(project -> Objects.requireNonNullElseGet(project.getSpec(), () -> ProjectSpec.ownedBy(null)));
     }
 
-    /** Now, as Kubernetes writes times. */
     public String timestamp() {
         return Conditions.timestamp(now);
     }

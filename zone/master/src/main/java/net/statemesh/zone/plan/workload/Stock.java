@@ -5,16 +5,18 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 
-/** The objects that a master knows of. Nobody changes what it gives; the namespace of a node or a project is empty. */
+/**
+ * A read-only view of cached objects, which callers must not modify. Cluster-scoped objects have an empty namespace.
+ */
 public interface Stock {
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String namespace, String name);
 
     <T extends HasMetadata> List<T> all(Class<T> kind, String namespace);
 
-    /** Those whose controller has this uid; for an empty one, those that have no controller. */
+    /** Returns the objects whose controller has this UID, or the orphans for an empty UID. */
     <T extends HasMetadata> List<T> controlledBy(Class<T> kind, String namespace, String uid);
 
-    /** The controller of an object, if it is of this kind and still there. */
+    /** Returns the object's controller if it exists and has this kind. */
     default <T extends HasMetadata> Optional<T> controllerOf(HasMetadata object, Class<T> kind) {
         return Metadata.controller(object)
                 .flatMap(owner -> find(kind, object.getMetadata().getNamespace(), owner.getName())

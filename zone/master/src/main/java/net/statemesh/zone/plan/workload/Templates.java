@@ -12,31 +12,27 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.statemesh.zone.plan.application.Revision;
 
-/** Tells templates of pods apart, and makes names of them. */
+/** Hashes pod templates and derives names from the hashes. */
 public final class Templates {
-    /** Of a label's value, and of a host's name (RFC 1123). */
+    /** The limit of label values and host names (RFC 1123). */
     static final int MAX_NAME = 63;
 
     static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int HASH_LENGTH = 10;
-    /** Without vowels and what looks like them, so that no words come of it. */
+    /** Omits vowels and their lookalikes, so that hashes form no words. */
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
-    /** Clients in Go write these when they are empty, others leave them out. */
+    /** Go clients write these fields when empty, and other clients omit them. */
     private static final Set<String> SAME_WHEN_EMPTY = Set.of("metadata", "resources", "securityContext");
 
     private Templates() {}
 
-    /** The same for templates that say the same, whichever client wrote them. */
+    /** Returns a hash that is independent of the client that wrote the template. */
     public static String hash(PodTemplateSpec template) {
         return letters(canonical(JSON.valueToTree(template)).toString(), HASH_LENGTH);
     }
 
-    /**
-     * {@code OWNER-HASH} for an object that keeps a template. Where that is somebody else's, the hash is hashed again until the name is free or the owner's.
-     *
-     * @return the hash
-     */
+    /** Returns the hash for the name {@code OWNER-HASH}. It is rehashed while another owner's object has that name. */
     public static String freeHash(HasMetadata owner, String hash, Class<? extends HasMetadata> kind, Stock stock) {
         return Stream.iterate(hash, taken -> letters(taken, HASH_LENGTH))
                 .filter(each -> stock.find(kind, owner.getMetadata().getNamespace(), name(Metadata.name(owner), each))
@@ -46,7 +42,7 @@ public final class Templates {
                 .orElseThrow();
     }
 
-    /** Both with a dash between them; the first is shortened where the whole would be too long for a label. */
+    /** Joins both with a dash, and shortens the stem to fit a label value. */
     public static String name(String stem, String suffix) {
         String fitting = stem.substring(0, Math.min(stem.length(), MAX_NAME - 1 - suffix.length()));
         return fitting.replaceAll("\\.$", "") + "-" + suffix;

@@ -26,7 +26,7 @@ import net.statemesh.zone.plan.workload.job.JobPlanner;
 import net.statemesh.zone.plan.workload.scaling.BudgetPlanner;
 import net.statemesh.zone.plan.workload.stateful.StatefulSetPlanner;
 
-/** The kinds that have a planner, and what each planner reads besides its own kind. */
+/** The kinds that have a planner, with the other kinds that each planner reads. */
 public enum Workload {
     DEPLOYMENT(Deployment.class, DeploymentPlanner::plan, List.of(ReplicaSet.class, Pod.class)),
     REPLICA_SET(ReplicaSet.class, ReplicaSetPlanner::plan, List.of(Pod.class)),
@@ -39,15 +39,15 @@ public enum Workload {
     JOB(Job.class, JobPlanner::plan, List.of(Pod.class, CronJob.class)),
     CRON_JOB(CronJob.class, CronJobPlanner::plan, List.of(Job.class)),
     BUDGET(PodDisruptionBudget.class, BudgetPlanner::plan, List.of(Pod.class)),
-    /** One that its Job has left behind. */
+    /** A pod whose Job is gone. */
     POD(Pod.class, JobCleanup::plan, List.of(Job.class));
 
     private final Class<? extends HasMetadata> type;
 
-    @SuppressWarnings("ImmutableEnumChecker") // a pure function
+    @SuppressWarnings("ImmutableEnumChecker") // The planner is a pure function.
     private final BiFunction<HasMetadata, Scene, WorkloadPlan> planner;
 
-    @SuppressWarnings("ImmutableEnumChecker") // unmodifiable
+    @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
     private final List<Class<? extends HasMetadata>> reliesOn;
 
     <T extends HasMetadata> Workload(
@@ -64,7 +64,6 @@ public enum Workload {
                 .findFirst();
     }
 
-    /** As Kubernetes names it. */
     public String kind() {
         return type.getSimpleName();
     }
@@ -73,12 +72,12 @@ public enum Workload {
         return type;
     }
 
-    /** Kinds of which the planner must see all that masters wrote. */
+    /** Returns the kinds whose caches must show all writes of masters before planning. */
     public List<Class<? extends HasMetadata>> reliesOn() {
         return reliesOn;
     }
 
-    /** Whether its pods move to other nodes when theirs is dead, drained or expelled. */
+    /** Returns whether its pods move when their node is dead, drained or expelled. */
     public boolean movesItsPods() {
         return this == REPLICA_SET || this == REPLICATION_CONTROLLER || this == STATEFUL_SET || this == JOB;
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one workload needs next; a planner adds to it step by step. */
+/** The writes that a planner accumulates for one workload. */
 public final class WorkloadPlan {
-    /** Pods made in one pass; the rest follows in the next, so that one workload cannot hold up the others. */
+    /** Limits the pods created per pass, so that one workload cannot delay the others. */
     public static final int MAX_CREATES = 50;
 
     private final List<Write> writes = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class WorkloadPlan {
         return List.copyOf(writes);
     }
 
-    /** When time alone changes the plan. */
+    /** Returns when to plan again without a change. */
     public Optional<Duration> recheckAfter() {
         return Optional.ofNullable(recheckAfter);
     }
@@ -33,7 +33,7 @@ public final class WorkloadPlan {
         writes.add(write);
     }
 
-    /** A step, and what is told when it was taken. */
+    /** Adds a write, and an Event to record after it succeeds. */
     public void add(Write write, Note note) {
         writes.add(write);
         tell(note);
@@ -43,14 +43,14 @@ public final class WorkloadPlan {
         writes.add(new Write.Tell(note));
     }
 
-    /** Nothing when the status is as wanted. */
+    /** Adds a status write if the objects differ. */
     public <T extends HasMetadata> void status(T seen, T wanted) {
         if (!seen.equals(wanted)) {
             writes.add(new Write.Status(seen, wanted));
         }
     }
 
-    /** The earliest of several wins. */
+    /** Schedules a recheck. The earliest one applies. */
     public void recheck(Duration after) {
         if (after.isPositive() && (recheckAfter == null || after.compareTo(recheckAfter) < 0)) {
             recheckAfter = after;

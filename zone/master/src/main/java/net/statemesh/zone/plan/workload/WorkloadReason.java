@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.workload;
 
-/** Reasons that Kubernetes' own controllers give, and that its clients look for. */
+/** The Event reasons of Kubernetes' own controllers, which clients expect. */
 public final class WorkloadReason {
     public static final String SUCCESSFUL_CREATE = "SuccessfulCreate";
     public static final String SUCCESSFUL_DELETE = "SuccessfulDelete";

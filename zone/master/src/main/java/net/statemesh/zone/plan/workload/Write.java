@@ -4,40 +4,40 @@ package net.statemesh.zone.plan.workload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /**
- * One step of a plan. Steps are taken in order and the first that fails ends the plan, so each may rely on those before it. A step about an object that
- * was seen fails when that has changed since.
+ * One step of a plan. Steps run in order and stop at the first failure, so each may rely on the earlier ones. A step
+ * fails if its object has changed since it was seen.
  */
 public sealed interface Write {
-    /** Makes an object; fails when its name is taken. */
+    /** Creates an object, and fails if its name is taken. */
     record Create(HasMetadata object) implements Write {}
 
     /** Changes metadata or spec. */
     record Update(HasMetadata seen, HasMetadata wanted) implements Write {}
 
-    /** Changes the status alone. */
+    /** Changes only the status. */
     record Status(HasMetadata seen, HasMetadata wanted) implements Write {}
 
     /** Sets the number of replicas through the subresource {@code scale}. */
     record Resize(HasMetadata seen, int replicas) implements Write {}
 
-    /** Deletes an object, and in the background what it owns. */
+    /** Deletes an object and, in the background, its dependents. */
     record Delete(HasMetadata seen, Manner manner) implements Write {}
 
-    /** Writes nothing, but asks the API server itself whether the object is still as it was seen. */
+    /** Checks with the API server that the object is unchanged. */
     record Confirm(HasMetadata seen) implements Write {}
 
-    /** Records an Event of the workload: about the step before it, or about a state, which is not told again while it lasts. */
+    /** Records an Event about the previous step, or once about a lasting state. */
     record Tell(Note note) implements Write {}
 
     /** How an object is deleted. */
     enum Manner {
-        /** With the time to end that it asks for. */
+        /** With the object's own grace period. */
         GRACEFULLY,
-        /** The same, for an object that an earlier step has changed: only its uid must be as seen. */
+        /** Gracefully, but checking only the UID, because an earlier step changed the object. */
         AFTER_A_CHANGE,
-        /** A pod whose end no agent would confirm. */
+        /** By force, for a pod whose node cannot confirm its termination. */
         AT_ONCE,
-        /** A pod, if its disruption budget allows it. */
+        /** Through the eviction API, which honours disruption budgets. */
         BY_EVICTION
     }
 }

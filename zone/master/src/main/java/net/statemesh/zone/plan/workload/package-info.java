@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the planners of Kubernetes' workload kinds share: they look at a {@link net.statemesh.zone.plan.workload.Scene} and say what to write. Pure. */
+/**
+ * The shared parts of the pure workload planners, which read a {@link net.statemesh.zone.plan.workload.Scene} and
+ * return writes.
+ */
 @NullMarked
 package net.statemesh.zone.plan.workload;
 

@@ -129,8 +129,8 @@ class ReleasePlanTest {
         serve();
         deploy("shop:nope");
         zone.waiting(2, "ErrImagePull", "manifest unknown");
-        assertThat(zone.step().recheckAfter()).isEqualTo(RollbackRule.PATIENCE);
-        zone.now = zone.now.plus(RollbackRule.PATIENCE);
+        assertThat(zone.step().recheckAfter()).isEqualTo(RollbackRule.START_FAILURE_GRACE);
+        zone.now = zone.now.plus(RollbackRule.START_FAILURE_GRACE);
         assertThat(zone.step().rollsBack()).isTrue();
         zone.step();
         assertThat(current().failure())

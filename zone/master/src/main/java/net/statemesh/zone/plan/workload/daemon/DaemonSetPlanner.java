@@ -34,7 +34,10 @@ import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.scheduler.Suitability;
 
-/** Decides what a DaemonSet needs next. Its pods go through the scheduler, each for one node, and stay on nodes that are cordoned, drained or away. */
+/**
+ * Plans a DaemonSet. Each pod is pinned to its node but still passes the scheduler, and stays if the node is cordoned,
+ * drained or unreachable.
+ */
 public final class DaemonSetPlanner {
     private static final List<Toleration> TOLERATIONS = Stream.of(
                     "not-ready:NoExecute",
@@ -47,7 +50,7 @@ public final class DaemonSetPlanner {
             .map(taint -> new Toleration(taint[1], "node.kubernetes.io/" + taint[0], "Exists", null, null))
             .toList();
 
-    /** A node that wants a pod, and the pod that it keeps of this revision and of any other. */
+    /** A node that should run a pod, with its current and outdated pod. */
     private record Place(String node, Optional<Replica> updated, Optional<Replica> outdated) {
         Stream<Replica> pods() {
             return Stream.concat(updated.stream(), outdated.stream());
@@ -112,7 +115,7 @@ public final class DaemonSetPlanner {
         report();
     }
 
-    /** Finds the nodes that want a pod, and ends the pods that no node wants. */
+    /** Finds the nodes that should run a pod, and deletes the pods on unsuitable nodes. */
     private void survey() {
         Suitability suitability = new Suitability(
                 pod(Metadata.name(set)),
@@ -142,7 +145,7 @@ public final class DaemonSetPlanner {
         byNode.values().forEach(unwanted -> unwanted.forEach(replica -> pods.end(replica, Reason.NODE_UNSUITABLE)));
     }
 
-    /** One that serves, and of those the oldest; ends its twins. */
+    /** Keeps one matching pod, preferring ready and then older ones, and deletes the duplicates. */
     private Optional<Replica> kept(List<Replica> there, Predicate<Replica> wanted) {
         List<Replica> found = there.stream()
                 .filter(wanted.and(pods::holdsItsPlace))
@@ -153,23 +156,23 @@ public final class DaemonSetPlanner {
         return found.stream().findFirst();
     }
 
-    /** The old pod ends first. One that does not serve is not missed. */
-    private void rollInPlace(int mayLack) {
-        long room = mayLack
+    /** Deletes old pods before their replacements. Unavailable ones do not count against the limit. */
+    private void rollInPlace(int maxUnavailable) {
+        long budget = maxUnavailable
                 - places.stream()
                         .filter(place -> place.pods().noneMatch(pods::isAvailable))
                         .count();
         for (Replica old :
                 places.stream().flatMap(place -> place.outdated().stream()).toList()) {
-            if (!pods.isAvailable(old) || room-- > 0) {
+            if (!pods.isAvailable(old) || budget-- > 0) {
                 pods.end(old, Reason.NEW_REVISION);
             }
         }
     }
 
-    /** The new pod comes first. */
+    /** Creates new pods before the old ones are deleted. */
     private void rollBeside(int surge) {
-        long room = surge
+        long budget = surge
                 - places.stream()
                         .filter(place -> place.outdated().isPresent()
                                 && place.updated()
@@ -179,7 +182,7 @@ public final class DaemonSetPlanner {
         for (Place place : places) {
             if (place.updated().isEmpty()
                     && place.outdated().isPresent()
-                    && (!pods.isAvailable(place.outdated().get()) || room-- > 0)) {
+                    && (!pods.isAvailable(place.outdated().get()) || budget-- > 0)) {
                 create(place);
             }
         }
@@ -215,7 +218,8 @@ public final class DaemonSetPlanner {
                 .withNumberReady(count(pods::isReady))
                 .withNumberAvailable(Counts.unlessZero(available))
                 .withNumberUnavailable(Counts.unlessZero(places.size() - available))
-                // while the old pod is there, it is that which makes the node count as available
+                // A node counts as updated only after its old pod is gone, because that pod may be what makes it
+                // available.
                 .withUpdatedNumberScheduled(Counts.unlessZero(places.stream()
                         .filter(place ->
                                 place.updated().isPresent() && place.outdated().isEmpty())
@@ -233,7 +237,7 @@ public final class DaemonSetPlanner {
         return Revisions.hash(pods.pod(replica)).equals(hash);
     }
 
-    /** Where it is or is to go; empty for an adopted pod that could go anywhere. */
+    /** Returns the bound or pinned node, or an empty string for an adopted pod without either. */
     private String node(Replica replica) {
         return Optional.ofNullable(replica.node())
                 .or(() -> NewPods.pinnedTo(pods.pod(replica)))

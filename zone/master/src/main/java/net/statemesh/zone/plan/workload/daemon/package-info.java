@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** DaemonSets: one pod on every node that suits it. Pure. */
+/** Pure planning of DaemonSets. */
 @NullMarked
 package net.statemesh.zone.plan.workload.daemon;
 

@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import net.statemesh.zone.plan.workload.Counts;
 
 /**
- * Within what a Deployment's rollout stays.
+ * The limits of a Deployment's rollout.
  *
- * @param most pods that there may be at a time
- * @param leastAvailable pods that must be available all the while
+ * @param most the maximum number of pods
+ * @param leastAvailable the minimum number of available pods
  */
 record Bounds(int desired, int most, int leastAvailable) {
     static Bounds of(Deployment deployment) {
@@ -20,8 +20,8 @@ record Bounds(int desired, int most, int leastAvailable) {
         RollingUpdateDeployment rolling = deployment.getSpec().getStrategy().getRollingUpdate();
         int surge = Counts.roundedUp(rolling.getMaxSurge(), desired, 0);
         int unavailable = Counts.roundedDown(rolling.getMaxUnavailable(), desired, 0);
-        // percentages may both come to none, and then nothing could move
-        int mayLack = surge == 0 ? Math.max(1, unavailable) : unavailable;
-        return new Bounds(desired, Counts.bounded((long) desired + surge), Math.max(0, desired - mayLack));
+        // Both percentages can round to zero, which would block the rollout.
+        int maxUnavailable = surge == 0 ? Math.max(1, unavailable) : unavailable;
+        return new Bounds(desired, Counts.bounded((long) desired + surge), Math.max(0, desired - maxUnavailable));
     }
 }

@@ -25,12 +25,12 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.Write;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a Deployment needs next: a ReplicaSet for its template, and how many replicas each of its sets has. */
+/** Plans a Deployment: a ReplicaSet for its template, and the size of each of its ReplicaSets. */
 public final class DeploymentPlanner {
     static final String HASH = "pod-template-hash";
     static final String REVISION = "deployment.kubernetes.io/revision";
 
-    private static final Set<String> NOT_HANDED_DOWN =
+    private static final Set<String> NOT_INHERITED =
             Set.of("kubectl.kubernetes.io/last-applied-configuration", REVISION, Sizes.DESIRED, Sizes.MOST);
 
     private final Deployment deployment;
@@ -70,7 +70,7 @@ public final class DeploymentPlanner {
         String hash = hash(deployment.getSpec().getTemplate());
         String free = Templates.freeHash(deployment, hash, ReplicaSet.class, scene.stock());
         String name = Templates.name(Metadata.name(deployment), free);
-        // by its name too: a webhook may have changed its template, and then one set after the other would be made
+        // Also match by name, or a webhook that changes the template would cause endless new ReplicaSets.
         ReplicaSet newest = sets.reversed().stream()
                 .filter(set -> Metadata.name(set).equals(name)
                         || hash(set.getSpec().getTemplate()).equals(hash))
@@ -126,7 +126,7 @@ public final class DeploymentPlanner {
         }
         ReplicaSet wanted = set.edit()
                 .editMetadata()
-                .addToAnnotations(isNewest ? handedDown(numberOf(set)) : Map.of())
+                .addToAnnotations(isNewest ? inheritedAnnotations(numberOf(set)) : Map.of())
                 .addToAnnotations(Sizes.DESIRED, Integer.toString(bounds.desired()))
                 .addToAnnotations(Sizes.MOST, Integer.toString(bounds.most()))
                 .endMetadata()
@@ -146,7 +146,7 @@ public final class DeploymentPlanner {
         }
     }
 
-    /** A set whose template returns gets the next number. */
+    /** A reused ReplicaSet gets the next revision number. */
     private long numberOf(ReplicaSet newest) {
         long others = sets.stream()
                 .filter(set -> !set.equals(newest))
@@ -156,7 +156,7 @@ public final class DeploymentPlanner {
         return Math.max(revision(newest), others + 1);
     }
 
-    /** Without replicas: these come by the rules of every later step. */
+    /** Builds an empty ReplicaSet, which later steps scale up. */
     private ReplicaSet replicaSet(String name, String hash) {
         DeploymentSpec spec = deployment.getSpec();
         PodTemplateSpec template = spec.getTemplate()
@@ -170,7 +170,7 @@ public final class DeploymentPlanner {
                 .withNamespace(deployment.getMetadata().getNamespace())
                 .withName(name)
                 .withLabels(template.getMetadata().getLabels())
-                .withAnnotations(handedDown(sets.isEmpty() ? 1 : revision(sets.getLast()) + 1))
+                .withAnnotations(inheritedAnnotations(sets.isEmpty() ? 1 : revision(sets.getLast()) + 1))
                 .withOwnerReferences(Metadata.asController(deployment))
                 .endMetadata()
                 .withNewSpec()
@@ -183,10 +183,10 @@ public final class DeploymentPlanner {
                 .build();
     }
 
-    /** {@code kubectl rollout history} reads the cause of a change there. */
-    private Map<String, String> handedDown(long revision) {
+    /** Copies the annotations, where {@code kubectl rollout history} reads the change cause. */
+    private Map<String, String> inheritedAnnotations(long revision) {
         Map<String, String> annotations = new TreeMap<>(Metadata.annotations(deployment));
-        annotations.keySet().removeAll(NOT_HANDED_DOWN);
+        annotations.keySet().removeAll(NOT_INHERITED);
         annotations.put(REVISION, Long.toString(revision));
         return annotations;
     }

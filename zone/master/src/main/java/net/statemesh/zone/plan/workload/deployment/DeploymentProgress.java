@@ -21,7 +21,7 @@ import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a Deployment, with the conditions by which kubectl, Helm and Argo CD tell a rollout that goes on from one that is over or stuck. */
+/** Computes a Deployment's status, with the conditions by which kubectl, Helm and Argo CD follow a rollout. */
 final class DeploymentProgress {
     private static final String PROGRESSING = "Progressing";
     private static final String COMPLETE = "NewReplicaSetAvailable";
@@ -85,7 +85,7 @@ final class DeploymentProgress {
         stuck.ifPresent(plan::tell);
     }
 
-    /** Gives what there is to tell when the deadline has just passed. */
+    /** Updates the Progressing condition, and returns an Event if the deadline has just passed. */
     private Optional<Note> progress(WorkloadPlan plan) {
         if (DeploymentPlanner.isPaused(deployment)) {
             set(PROGRESSING, "Unknown", PAUSED, "Deployment is paused");
@@ -97,7 +97,7 @@ final class DeploymentProgress {
         }
         String subject = "ReplicaSet \"" + Metadata.name(newest) + "\" ";
         DeploymentCondition last = conditions.get(PROGRESSING);
-        // what was said of another set, or before a pause, says nothing of this rollout
+        // A condition about another ReplicaSet or a pause does not apply to this rollout.
         boolean isAboutIt = last != null && String.valueOf(last.getMessage()).startsWith(subject);
         String said = last != null && isAboutIt ? String.valueOf(last.getReason()) : "";
         if (isComplete() || (said.equals(COMPLETE) && old(status) == 0)) {

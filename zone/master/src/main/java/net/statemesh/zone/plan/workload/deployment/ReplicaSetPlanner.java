@@ -21,7 +21,7 @@ import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.WorkloadReason;
 
-/** Decides what a ReplicaSet needs next, or its forerunner, a ReplicationController. */
+/** Plans a ReplicaSet or a ReplicationController. */
 public final class ReplicaSetPlanner {
     static final String REPLICA_FAILURE = "ReplicaFailure";
 
@@ -98,7 +98,9 @@ public final class ReplicaSetPlanner {
         return plan;
     }
 
-    /** The first refusal stands for as long as there are any: each names another pod, and would be news otherwise. */
+    /**
+     * Keeps the first failure while failures last, because each message names another pod and would rewrite the status.
+     */
     private static <C> List<C> withFailure(
             List<C> conditions, Function<C, String> type, Replication.Found found, C failure) {
         Predicate<C> isFailure = condition -> REPLICA_FAILURE.equals(type.apply(condition));

@@ -22,12 +22,12 @@ import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a number of equal pods, by the rules of an application's replicas: the part that ReplicaSet and ReplicationController share. */
+/** Maintains the pods of a ReplicaSet or ReplicationController, by the same rules as an application's replicas. */
 final class Replication {
     /**
-     * What is wanted.
+     * The desired state.
      *
-     * @param neverSideBySide whether a pod must be gone from a drained node before its successor comes
+     * @param neverSideBySide whether a pod must be gone from a draining node before its replacement is created
      */
     record Wanted(
             int replicas,
@@ -37,29 +37,29 @@ final class Replication {
             boolean neverSideBySide) {}
 
     /**
-     * What there is once the plan's pods have been ended.
+     * The state after the plan's deletions.
      *
-     * @param refusal why missing pods cannot be made; empty when none are missing, or they can
+     * @param refusal why missing pods cannot be created, or empty
      */
     record Found(int replicas, long fullyLabeled, long ready, long available, String refusal) {}
 
     private final Wanted wanted;
     private final OwnPods pods;
     private final NewPods newPods;
-    private final boolean takesTurns;
+    private final boolean withoutOverlap;
 
     private Replication(Wanted wanted, OwnPods pods, NewPods newPods) {
         this.wanted = wanted;
         this.pods = pods;
         this.newPods = newPods;
-        this.takesTurns = wanted.neverSideBySide()
-                // the successor has room only when the old one is gone
+        this.withoutOverlap = wanted.neverSideBySide()
+                // The replacement fits the quota only after the old pod is gone.
                 || newPods.refusal().contains("exceeded quota")
                 || wanted.template().getSpec().getVolumes().stream()
                         .anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
     }
 
-    /** Empty while it is not settled which pods are the owner's. */
+    /** Returns empty while adoptions or releases are pending. */
     static Optional<Found> plan(HasMetadata owner, Wanted wanted, Scene scene, WorkloadPlan plan) {
         List<Pod> own = Adoption.claim(owner, wanted.selector(), Pod.class, scene.stock(), plan);
         if (!plan.isEmpty()) {
@@ -79,16 +79,15 @@ final class Replication {
         Roster roster = pods.roster();
         pods.endUnfit();
         Rollout step =
-                Rollout.ofEquals(wanted.replicas(), holding(), replica -> !takesTurns && roster.isLeaving(replica));
+                Rollout.ofEquals(wanted.replicas(), holding(), replica -> !withoutOverlap && roster.isLeaving(replica));
         step.removals().forEach(removal -> pods.end(removal.replica(), removal.reason()));
         long ready = holding().stream().filter(pods::isReady).count();
-        // a dead node may return with its pods, so they are given up when others serve; but one pod at a time can have
-        // a volume
+        // A dead node may return, so its pods stay until their replacements are ready, unless they must not overlap.
         pods.all().stream()
                 .filter(replica -> roster.life(replica) == NodeLife.DEAD)
-                .filter(replica -> takesTurns || ready >= wanted.replicas() || pods.isEnding(replica))
+                .filter(replica -> withoutOverlap || ready >= wanted.replicas() || pods.isEnding(replica))
                 .forEach(replica -> pods.end(replica, Reason.NODE_DEAD));
-        if (takesTurns && movesOne(ready)) {
+        if (withoutOverlap && movesOne(ready)) {
             return;
         }
         for (int i = 0; i < step.create() && newPods.mayCreate(); i++) {
@@ -96,7 +95,10 @@ final class Replication {
         }
     }
 
-    /** Whether a pod is on its way off a drained node. The next that serves goes when all serve again. */
+    /**
+     * Returns whether a pod is terminating on a draining node. If not, evicts the next one, but a ready one only when
+     * all are ready.
+     */
     private boolean movesOne(long ready) {
         List<Replica> leaving = pods.all().stream()
                 .filter(replica -> pods.roster().isLeaving(replica)

@@ -13,18 +13,18 @@ import net.statemesh.zone.plan.workload.Counts;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** How many replicas each ReplicaSet of a Deployment is to have after one step. */
+/** Computes the size of each of a Deployment's ReplicaSets after one step. */
 final class Sizes {
-    /** On a ReplicaSet: what its Deployment wanted when it sized it last. */
+    /** The annotation with the Deployment's replicas when the ReplicaSet was last sized. */
     static final String DESIRED = "deployment.kubernetes.io/desired-replicas";
-    /** On a ReplicaSet: how many pods its Deployment could have then. */
+    /** The annotation with the replicas plus surge at that time. */
     static final String MOST = "deployment.kubernetes.io/max-replicas";
 
     private final List<ReplicaSet> sets;
     private final Bounds bounds;
     private final Map<String, Integer> next = new HashMap<>();
 
-    /** @param sets in the order of their revisions */
+    /** Takes the ReplicaSets in revision order. */
     Sizes(List<ReplicaSet> sets, Bounds bounds) {
         this.sets = sets;
         this.bounds = bounds;
@@ -34,14 +34,16 @@ final class Sizes {
         return next.getOrDefault(Metadata.name(set), wanted(set));
     }
 
-    /** Whether the number of replicas was changed since the sets were sized. */
+    /** Returns whether the Deployment was scaled since its ReplicaSets were sized. */
     boolean areOutdated() {
         return active().stream()
                 .map(set -> Metadata.number(set, DESIRED))
                 .anyMatch(then -> then >= 0 && then != bounds.desired());
     }
 
-    /** Follows a new number of replicas and rolls nothing out: in the midst of a rollout, each set keeps its share. */
+    /**
+     * Applies a new replica count without advancing the rollout. During a rollout, ReplicaSets scale proportionally.
+     */
     void scale(ReplicaSet newest) {
         List<ReplicaSet> active = active();
         if (active.size() <= 1 || (wanted(newest) == bounds.desired() && available(newest) == bounds.desired())) {
@@ -68,15 +70,18 @@ final class Sizes {
         }
     }
 
-    /** The newest grows as far as there is room; the others shrink as far as enough stay available, by what does not serve first. */
+    /**
+     * Grows the newest ReplicaSet within the surge, and shrinks the others within the availability limit, unavailable
+     * pods first.
+     */
     void roll(ReplicaSet newest) {
-        long room = othersHaveSeen(newest)
+        long headroom = othersHaveSeen(newest)
                 ? bounds.most() - sets.stream().mapToLong(Sizes::wanted).sum()
                 : 0;
-        put(newest, Math.min(bounds.desired(), wanted(newest) + Math.max(0, room)));
+        put(newest, Math.min(bounds.desired(), wanted(newest) + Math.max(0, headroom)));
         List<ReplicaSet> old =
                 active().stream().filter(set -> !set.equals(newest)).toList();
-        // those of the newest that are not available may never be
+        // Unavailable pods of the newest ReplicaSet may never become available.
         long spare = old.stream().mapToLong(Sizes::wanted).sum()
                 + Math.min(of(newest), available(newest))
                 - bounds.leastAvailable();
@@ -88,7 +93,7 @@ final class Sizes {
         }
     }
 
-    /** @param othersAreGone whether no pod of another set may still run */
+    /** Scales the old ReplicaSets to zero, and the newest up once none of their pods can still run. */
     void recreate(ReplicaSet newest, boolean othersAreGone) {
         boolean mayStart =
                 othersAreGone && othersHaveSeen(newest) && active().stream().allMatch(newest::equals);
@@ -125,12 +130,12 @@ final class Sizes {
                         set.getMetadata().getGeneration());
     }
 
-    /** Pods that are about to be ended do not count. */
+    /** Excludes pods that are about to be deleted. */
     private static int available(ReplicaSet set) {
         return Math.min(wanted(set), counted(set, ReplicaSetStatus::getAvailableReplicas));
     }
 
-    /** A set that was told to shrink has its pods until it has seen that. */
+    /** A scaled-down ReplicaSet keeps its pods until it has observed the change. */
     private boolean othersHaveSeen(ReplicaSet newest) {
         return sets.stream().allMatch(set -> set.equals(newest) || isObserved(set));
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Deployments, ReplicaSets and ReplicationControllers: pods of which any will do. Pure. */
+/** Pure planning of Deployments, ReplicaSets and ReplicationControllers. */
 @NullMarked
 package net.statemesh.zone.plan.workload.deployment;
 

@@ -17,23 +17,22 @@ import net.statemesh.zone.plan.workload.Write;
 /**
  * One pod of a Job.
  *
- * @param index which part of an Indexed Job it works on; -1 without one
- * @param verdict what its failure means, if it has failed
+ * @param index its completion index, or -1
+ * @param verdict what the failure policy says if it has failed
  */
 record Attempt(Pod pod, Replica replica, int index, Outcome outcome, FailurePolicy.Verdict verdict) {
     /** Keeps a pod in the API until its Job has counted it. */
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
     static final String INDEX = "batch.kubernetes.io/job-completion-index";
-    /** On a pod: failures of its index before it that count. */
+    /** The annotation with the counted earlier failures of the pod's index. */
     static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
-    /** On a pod: those that do not. */
+    /** The annotation with the ignored ones. */
     static final String IGNORED = "batch.kubernetes.io/job-index-ignored-failure-count";
 
-    /** How it went. */
     enum Outcome {
         ACTIVE,
-        /** It was told to end, and its Job waits to see how it does. */
+        /** The pod is terminating, and the Job waits for its result. */
         OPEN,
         SUCCEEDED,
         FAILED
@@ -92,22 +91,21 @@ record Attempt(Pod pod, Replica replica, int index, Outcome outcome, FailurePoli
         return verdict.action().equals(FailurePolicy.IGNORE);
     }
 
-    /** Failures of its index that count, its own among them. */
+    /** Returns the counted failures of its index, including its own. */
     long failures() {
         return Math.max(0, Metadata.number(pod, FAILURES)) + (outcome == Outcome.FAILED && !isIgnored() ? 1 : 0);
     }
 
-    /** Those that do not. */
     long ignoredFailures() {
         return Math.max(0, Metadata.number(pod, IGNORED)) + (isIgnored() ? 1 : 0);
     }
 
-    /** How many of its index failed before it. */
+    /** Returns the number of earlier failures of its index. */
     long number() {
         return Math.max(0, Metadata.number(pod, FAILURES)) + Math.max(0, Metadata.number(pod, IGNORED));
     }
 
-    /** Whether it failed by itself: only then a pause may help the next one. */
+    /** Returns whether it failed without a disruption, the only case in which a backoff helps. */
     boolean isOwnFault() {
         return Pods.phase(pod).equals(Pods.FAILED)
                 && StatusConditions.of(pod, ConditionTypes.DISRUPTION_TARGET).isEmpty();

@@ -31,13 +31,13 @@ import net.statemesh.zone.plan.workload.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a CronJob needs next. The Job of a run is named by its time, so it cannot be made twice; and it stays until the status has that time, from
- * when on only later ones are due, whatever the clock does.
+ * Plans a CronJob. Each Job is named after its scheduled time, so it cannot be created twice. It is kept until the
+ * status records that time, after which only later times are due, even if the clock goes back.
  */
 public final class CronJobPlanner {
-    /** Timers do not follow a clock that is set. */
-    private static final Duration LOOKS = Duration.ofSeconds(20);
-    /** A run that lies so far ahead was made by a wrong clock, and holds up no other. */
+    /** Limits the wait, because timers do not follow wall clock changes. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+    /** A run this far in the future came from a wrong clock, and is ignored. */
     private static final Duration CLOCK_ERROR = Duration.ofDays(1);
 
     private final CronJob cron;
@@ -66,8 +66,8 @@ public final class CronJobPlanner {
         return planner.plan;
     }
 
-    /** Whether the status does not have this run yet, or has it as active. */
-    static boolean hasNotTakenDown(CronJob cron, Job job, Instant now) {
+    /** Returns whether the status lacks this run or still lists it as active. */
+    static boolean hasNotRecorded(CronJob cron, Job job, Instant now) {
         CronJobStatus status = status(cron);
         Instant known = Metadata.time(status.getLastScheduleTime()).orElse(Instant.MIN);
         return status.getActive().stream().anyMatch(listed -> Metadata.uid(job).equals(listed.getUid()))
@@ -103,17 +103,21 @@ public final class CronJobPlanner {
         Instant since = lastRun.orElse(Metadata.created(cron));
         Optional<Instant> due = times.latest(since, scene.now(), zone);
         times.next(due.orElse(since), zone).ifPresent(next -> plan.recheck(Duration.between(scene.now(), next)));
-        plan.recheck(LOOKS);
+        plan.recheck(MAX_WAIT);
         due.ifPresent(time -> start(time, times.next(since, zone).orElse(time)));
     }
 
-    /** @param firstMissed the same as {@code time} unless runs were missed; of those only the last is made up for */
+    /**
+     * Starts the latest due run.
+     *
+     * @param firstMissed equals {@code time} unless earlier runs were missed
+     */
     private void start(Instant time, Instant firstMissed) {
         Long deadlineSeconds = spec.getStartingDeadlineSeconds();
         if (deadlineSeconds != null && Duration.between(time, scene.now()).toSeconds() > deadlineSeconds) {
             plan.tell(Note.warning(
                     "MissSchedule",
-                    "The run of " + time + " was not started within " + deadlineSeconds + " s, and is left out"));
+                    "The run of " + time + " was not started within " + deadlineSeconds + " s, and is skipped"));
             return;
         }
         if (!active.isEmpty() && "Forbid".equals(spec.getConcurrencyPolicy())) {
@@ -143,7 +147,7 @@ public final class CronJobPlanner {
                 Note.normal(WorkloadReason.SUCCESSFUL_CREATE, "Created job " + Metadata.name(job)));
         if (firstMissed.isBefore(time)) {
             plan.tell(Note.warning(
-                    "MissSchedule", "The run of " + time + " stands for all that were due since " + firstMissed));
+                    "MissSchedule", "The run of " + time + " replaces all runs that were due since " + firstMissed));
         }
     }
 

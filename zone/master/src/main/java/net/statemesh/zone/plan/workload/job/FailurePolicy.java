@@ -16,13 +16,13 @@ import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.plan.workload.Pods;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code spec.podFailurePolicy} says of a failed pod: the first rule that fits counts. */
+/** Evaluates {@code spec.podFailurePolicy} for a failed pod. The first matching rule applies. */
 final class FailurePolicy {
     static final String IGNORE = "Ignore";
     static final String FAIL_JOB = "FailJob";
     static final String FAIL_INDEX = "FailIndex";
 
-    /** @param why for people; empty when no rule fits */
+    /** A rule's action and its explanation, which is empty if no rule matches. */
     record Verdict(String action, String why) {
         static final Verdict COUNT = new Verdict("Count", "");
     }

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Sets of indexes as a Job's status writes them: {@code 1,3-5,7}. */
+/** Parses and formats the index sets of a Job's status, such as {@code 1,3-5,7}. */
 final class Indexes {
     private static final Pattern INTERVAL = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))?");
 
     private Indexes() {}
 
-    /** Those below the bound; what is malformed is passed over. */
+    /** Returns the indexes below the bound, and skips malformed parts. */
     static BitSet parse(@Nullable String text, int bound) {
         BitSet indexes = new BitSet();
         for (String part : Objects.requireNonNullElse(text, "").split(",", -1)) {

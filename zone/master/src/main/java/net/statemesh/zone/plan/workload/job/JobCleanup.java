@@ -13,18 +13,18 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.WorkloadReason;
 import net.statemesh.zone.plan.workload.Write;
 
-/** What is left to do when a Job is over or gone. */
+/** Cleans up after a finished or deleted Job. */
 public final class JobCleanup {
-    private static final Duration CRON_LOOKS = Duration.ofSeconds(1);
+    private static final Duration CRON_JOB_POLL = Duration.ofSeconds(1);
 
     private JobCleanup() {}
 
-    /** Whether a pod waits to be counted by a Job. */
+    /** Returns whether the pod has the Job tracking finalizer. */
     public static boolean isTracked(Pod pod) {
         return Attempt.isTracked(pod);
     }
 
-    /** A pod that no Job will count any more loses its finalizer, or it could never be deleted. */
+    /** Removes the finalizer of a pod whose Job is gone, so that the pod can be deleted. */
     public static WorkloadPlan plan(Pod pod, Scene scene) {
         WorkloadPlan plan = new WorkloadPlan();
         if (isTracked(pod) && scene.stock().controllerOf(pod, Job.class).isEmpty()) {
@@ -33,9 +33,9 @@ public final class JobCleanup {
         return plan;
     }
 
-    /** The same for the pods of a Job that has ended or is being deleted; then {@code ttlSecondsAfterFinished}. */
+    /** Removes the finalizers of a finished or terminating Job's pods, and applies {@code ttlSecondsAfterFinished}. */
     static void over(Job job, Scene scene, WorkloadPlan plan) {
-        if (!Jobs.isSomebodyElses(job)) {
+        if (!Jobs.isManagedExternally(job)) {
             scene.stock().controlledBy(Pod.class, job.getMetadata().getNamespace(), Metadata.uid(job)).stream()
                     .filter(JobCleanup::isTracked)
                     .forEach(pod -> plan.add(Attempt.tracking(pod, false)));
@@ -50,8 +50,8 @@ public final class JobCleanup {
         Duration left = Duration.between(scene.now(), ended.plusSeconds(ttlSeconds));
         if (left.isPositive()) {
             plan.recheck(left);
-        } else if (isNewsToItsCronJob(job, scene)) {
-            plan.recheck(CRON_LOOKS);
+        } else if (isUnrecordedByCronJob(job, scene)) {
+            plan.recheck(CRON_JOB_POLL);
         } else {
             plan.add(
                     new Write.Delete(job, Write.Manner.GRACEFULLY),
@@ -59,11 +59,11 @@ public final class JobCleanup {
         }
     }
 
-    /** Until the CronJob's status has it, the Job is the only proof that this run has taken place, and of how it ended. */
-    private static boolean isNewsToItsCronJob(Job job, Scene scene) {
+    /** Until the CronJob's status records the run, the Job is the only evidence of it. */
+    private static boolean isUnrecordedByCronJob(Job job, Scene scene) {
         return scene.stock()
                 .controllerOf(job, CronJob.class)
-                .filter(cron -> CronJobPlanner.hasNotTakenDown(cron, job, scene.now()))
+                .filter(cron -> CronJobPlanner.hasNotRecorded(cron, job, scene.now()))
                 .isPresent();
     }
 }

@@ -16,11 +16,12 @@ import java.util.stream.Collectors;
 import net.statemesh.zone.plan.workload.Counts;
 
 /**
- * Counts each pod that has ended exactly once, whenever a master dies and whoever deletes pods. That takes three writes: the pod's uid goes into
- * {@code status.uncountedTerminatedPods}; the pod loses its finalizer; the uid gives way to a higher count. An index is a mark in a set, and needs no uid.
+ * Counts each finished pod exactly once, despite failovers and pod deletions. This takes three writes: the UID is added
+ * to {@code status.uncountedTerminatedPods}, the pod's finalizer is removed, and the UID is replaced by a higher count.
+ * Completed indexes form a set, and need no UID.
  */
 final class JobCount {
-    /** Uids that a status holds at a time. */
+    /** The maximum number of UIDs in a status. */
     private static final int MAX_UNCOUNTED = 500;
 
     private final JobSpec spec;
@@ -32,12 +33,16 @@ final class JobCount {
     private final Map<Integer, Attempt> latest = new HashMap<>();
     private int succeeded;
     private int failed;
-    /** Have ended, and are taken down later. */
+    /** Finished pods that a later pass records. */
     private int laterSuccesses;
 
     private int laterFailures;
 
-    /** @param isOver whether no pod will be made any more */
+    /**
+     * Counts the attempts.
+     *
+     * @param isOver whether the Job will create no more pods
+     */
     JobCount(JobSpec spec, JobStatus before, List<Attempt> attempts, boolean isOver) {
         this.spec = spec;
         this.completedIndexes = Indexes.parse(before.getCompletedIndexes(), Counts.of(spec.getCompletions()));
@@ -55,7 +60,7 @@ final class JobCount {
         tracked.forEach(attempt ->
                 latest.merge(attempt.index(), attempt, (one, other) -> other.number() > one.number() ? other : one));
         tracked.stream().filter(attempt -> attempt.index() >= 0).forEach(this::mark);
-        tracked.forEach(attempt -> takeDown(attempt, isOver));
+        tracked.forEach(attempt -> account(attempt, isOver));
         if (Attempt.isIndexed(spec)) {
             succeeded = completedIndexes.cardinality();
         }
@@ -75,7 +80,7 @@ final class JobCount {
         }
     }
 
-    private void takeDown(Attempt attempt, boolean isOver) {
+    private void account(Attempt attempt, boolean isOver) {
         String uid = attempt.replica().uid();
         boolean full = uncountedSuccesses.size() + uncountedFailures.size() >= MAX_UNCOUNTED;
         if (uncountedSuccesses.contains(uid) || uncountedFailures.contains(uid)) {
@@ -101,7 +106,7 @@ final class JobCount {
         }
     }
 
-    /** How often an index has failed is written on its pods alone, so the last one stays until the next is there. */
+    /** An index's failure count exists only on its pods, so the last pod stays until the next exists. */
     private boolean remembersForItsIndex(Attempt attempt) {
         return spec.getBackoffLimitPerIndex() != null
                 && attempt.index() >= 0
@@ -121,7 +126,6 @@ final class JobCount {
         return failedIndexes.cardinality();
     }
 
-    /** How many of these indexes have succeeded. */
     int succeededOf(BitSet indexes) {
         return (int) indexes.stream().filter(completedIndexes::get).count();
     }
@@ -130,12 +134,12 @@ final class JobCount {
         return completedIndexes.get(index) || failedIndexes.get(index);
     }
 
-    /** The last attempt at an index that still has its finalizer. */
+    /** Returns the index's last attempt that still has its finalizer. */
     Optional<Attempt> latest(int index) {
         return Optional.ofNullable(latest.get(index));
     }
 
-    /** Those that may lose their finalizer once the status is written. */
+    /** Returns the pods whose finalizer can be removed once the status is written. */
     List<Attempt> released() {
         return released;
     }

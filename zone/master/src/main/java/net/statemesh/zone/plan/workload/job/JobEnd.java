@@ -13,7 +13,10 @@ import net.statemesh.api.Reason;
 import net.statemesh.zone.plan.workload.Counts;
 import net.statemesh.zone.plan.workload.Pods;
 
-/** How a Job ends, and why. It is written down first, as a condition of its own, and made final when every pod has ended and is counted. */
+/**
+ * A Job's outcome. It is first written as an interim condition, and becomes final when all pods have terminated and are
+ * counted.
+ */
 record JobEnd(boolean success, String reason, String message) {
     private static final String WILL_SUCCEED = "SuccessCriteriaMet";
     private static final String WILL_FAIL = "FailureTarget";
@@ -26,7 +29,7 @@ record JobEnd(boolean success, String reason, String message) {
         return success ? Jobs.COMPLETE : Jobs.FAILED;
     }
 
-    /** What was decided before. */
+    /** Returns the outcome in the Job's interim condition. */
     static Optional<JobEnd> written(Job job) {
         return Jobs.condition(job, WILL_FAIL)
                 .or(() -> Jobs.condition(job, WILL_SUCCEED))
@@ -34,9 +37,13 @@ record JobEnd(boolean success, String reason, String message) {
                         condition.getType().equals(WILL_SUCCEED), condition.getReason(), condition.getMessage()));
     }
 
-    /** @param overdue whether its deadline has passed */
+    /**
+     * Returns the outcome, if it is decided.
+     *
+     * @param overdue whether the deadline has passed
+     */
     static Optional<JobEnd> of(JobSpec spec, List<Attempt> attempts, JobCount count, boolean overdue) {
-        // a master that was away past the deadline fails no Job that had done its work
+        // A Job that completed while no master was running does not fail by its deadline.
         boolean done = isComplete(spec, attempts, count);
         return attempts.stream()
                 .filter(attempt ->
@@ -70,7 +77,7 @@ record JobEnd(boolean success, String reason, String message) {
         return holds ? Optional.of(new JobEnd(false, reason, message)) : Optional.empty();
     }
 
-    /** Without a number of completions, pods work off a queue: it is empty when one has succeeded, and done when the others have ended. */
+    /** Without {@code completions}, a Job is complete when one pod has succeeded and none is active. */
     private static boolean isComplete(JobSpec spec, List<Attempt> attempts, JobCount count) {
         return spec.getCompletions() == null
                 ? count.succeeded() > 0
@@ -78,7 +85,7 @@ record JobEnd(boolean success, String reason, String message) {
                 : count.succeeded() >= spec.getCompletions();
     }
 
-    /** Containers that restart in their pod count too. */
+    /** Container restarts count too. */
     private static boolean isPastBackoffLimit(JobSpec spec, List<Attempt> attempts, JobCount count) {
         int limit = Objects.requireNonNullElse(spec.getBackoffLimit(), Integer.MAX_VALUE);
         long restarts = attempts.stream()

@@ -26,7 +26,7 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.WorkloadReason;
 import net.statemesh.zone.plan.workload.Write;
 
-/** Decides what a Job needs next. Its status is written first: nothing is done to a pod that the status does not account for. */
+/** Plans a Job. The status is written first, so that it accounts for every pod that later writes change. */
 public final class JobPlanner {
     private static final String SUSPENDED = "Suspended";
 
@@ -57,7 +57,7 @@ public final class JobPlanner {
         WorkloadPlan plan = new WorkloadPlan();
         if (Metadata.isDeleting(job) || Jobs.end(job).isPresent()) {
             JobCleanup.over(job, scene, plan);
-        } else if (!Jobs.isSomebodyElses(job)) {
+        } else if (!Jobs.isManagedExternally(job)) {
             List<Pod> own = Adoption.claim(job, job.getSpec().getSelector(), Pod.class, scene.stock(), plan);
             if (plan.isEmpty()) {
                 new JobPlanner(job, own, scene, plan).decide();
@@ -67,7 +67,7 @@ public final class JobPlanner {
     }
 
     private void decide() {
-        attempts.forEach(this::giveUpWithItsNode);
+        attempts.forEach(this::failIfNodeIsLost);
         if (!plan.isEmpty()) {
             return;
         }
@@ -106,7 +106,7 @@ public final class JobPlanner {
                 Boolean.TRUE.equals(spec.getSuspend()) ? "the Job is suspended" : "fewer pods are wanted"));
         List<Attempt> staying =
                 active.stream().filter(attempt -> !surplus.contains(attempt)).toList();
-        // adopted, or about to be ended by a master that died
+        // These were adopted, or a previous master was about to delete them.
         staying.stream()
                 .filter(attempt -> !attempt.isTracked())
                 .forEach(attempt -> plan.add(Attempt.tracking(attempt.pod(), true)));
@@ -117,8 +117,11 @@ public final class JobPlanner {
                 .ifPresent(attempt -> pods.evict(attempt.replica()));
     }
 
-    /** No agent will say how such a pod has ended, so the master does, in a way that a failure policy can tell from the pod's own fault. */
-    private void giveUpWithItsNode(Attempt attempt) {
+    /**
+     * Fails a pod whose node cannot report its result. The DisruptionTarget condition lets a failure policy distinguish
+     * this from the pod's own failure.
+     */
+    private void failIfNodeIsLost(Attempt attempt) {
         Replica replica = attempt.replica();
         String reason = switch (pods.roster().life(replica)) {
             case DEAD -> Reason.NODE_DEAD;
@@ -148,12 +151,16 @@ public final class JobPlanner {
                 .build();
         plan.add(
                 new Write.Status(pod, failed),
-                Note.warning(reason, "Gave up pod: " + replica.name() + " on " + replica.node() + ": " + why));
-        // a node that returns ends what was deleted
+                Note.warning(reason, "Marked pod as failed: " + replica.name() + " on " + replica.node() + ": " + why));
+        // A returning node stops deleted pods.
         plan.add(new Write.Delete(pod, Write.Manner.AFTER_A_CHANGE));
     }
 
-    /** @param counts whether its end is one of the Job's failures */
+    /**
+     * Deletes a pod.
+     *
+     * @param counts whether it counts as a failure
+     */
     private void end(Attempt attempt, boolean counts, String why) {
         boolean untrack = !counts && attempt.isTracked();
         if (untrack) {
@@ -166,7 +173,7 @@ public final class JobPlanner {
                         "Deleted pod: " + attempt.replica().name() + ": " + why));
     }
 
-    /** The deadline counts from the last start. */
+    /** Resuming resets the start time, from which the deadline counts. */
     private void suspendOrResume() {
         boolean suspend = Boolean.TRUE.equals(spec.getSuspend());
         boolean suspended = Jobs.condition(job, SUSPENDED).isPresent();

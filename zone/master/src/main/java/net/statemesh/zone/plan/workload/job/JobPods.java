@@ -24,9 +24,9 @@ import net.statemesh.zone.plan.workload.NewPods;
 import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 
-/** Which pods a running Job makes, and which it has too many of. */
+/** Decides which pods a running Job creates and which are surplus. */
 final class JobPods {
-    /** Between a pod's failure and the next one; Kubernetes' figures. */
+    /** Kubernetes' backoff after a failed pod. */
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(6));
 
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
@@ -47,18 +47,18 @@ final class JobPods {
         this.count = count;
     }
 
-    /** Those whose index needs none, and of the others those that have come least far. */
+    /** Returns the pods whose index needs none, and the least advanced pods beyond the wanted number. */
     List<Attempt> surplus() {
         Set<Integer> covered = new HashSet<>();
         List<Attempt> surplus = new ArrayList<>();
-        int room = wanted();
+        int slots = wanted();
         for (Attempt attempt : active.stream()
                 .sorted(Comparator.comparingInt(JobPods::rank).thenComparing(Attempt::pod, Metadata.oldestFirst()))
                 .toList()) {
             boolean needed = !Attempt.isIndexed(spec)
                     || (attempt.index() >= 0 && !count.isDone(attempt.index()) && covered.add(attempt.index()));
-            if (needed && room > 0) {
-                room--;
+            if (needed && slots > 0) {
+                slots--;
             } else {
                 surplus.add(attempt);
             }
@@ -105,7 +105,7 @@ final class JobPods {
         return attempt.replica().ready() ? 0 : attempt.replica().node() == null ? 2 : 1;
     }
 
-    /** When each pod ended that has failed since the last success. */
+    /** Returns the times of the failures since the last success. */
     private List<Instant> failedInARow() {
         Instant success = attempts.stream()
                 .filter(attempt -> attempt.outcome() == Attempt.Outcome.SUCCEEDED)
@@ -169,7 +169,7 @@ final class JobPods {
         Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .filter(container -> container.getEnv().stream()
                         .noneMatch(given -> given.getName().equals(INDEX_VARIABLE)))
-                // first, so that other variables can refer to it
+                // It comes first, so that other variables can refer to it.
                 .forEach(container -> container.setEnv(Stream.concat(Stream.of(variable), container.getEnv().stream())
                         .toList()));
         return pod;

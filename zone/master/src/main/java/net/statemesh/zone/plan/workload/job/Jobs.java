@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.zone.plan.workload.Metadata;
 
-/** What a Job says of itself. */
+/** Accessors for a Job's conditions and annotations. */
 public final class Jobs {
     public static final String COMPLETE = "Complete";
     public static final String FAILED = "Failed";
 
-    /** On the Job of a CronJob: the time that it was made for, RFC 3339. */
+    /** The annotation with the RFC 3339 time for which a CronJob created the Job. */
     public static final String SCHEDULED_FOR = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     private Jobs() {}
 
-    /** The condition that says that it is over, for good or ill. */
+    /** Returns the Complete or Failed condition. */
     public static Optional<JobCondition> end(Job job) {
         return condition(job, COMPLETE).or(() -> condition(job, FAILED));
     }
@@ -27,7 +27,7 @@ public final class Jobs {
         return Metadata.time(Metadata.annotations(job).get(SCHEDULED_FOR));
     }
 
-    /** The condition of this type, if it holds. */
+    /** Returns the condition if it is true. */
     static Optional<JobCondition> condition(Job job, String type) {
         return Stream.ofNullable(job.getStatus())
                 .flatMap(status -> status.getConditions().stream())
@@ -35,8 +35,8 @@ public final class Jobs {
                 .findFirst();
     }
 
-    /** Whether {@code spec.managedBy} leaves it to another controller. */
-    static boolean isSomebodyElses(Job job) {
+    /** Returns whether {@code spec.managedBy} names another controller. */
+    static boolean isManagedExternally(Job job) {
         String controller = job.getSpec().getManagedBy();
         return controller != null && !controller.equals("kubernetes.io/job-controller");
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Jobs: pods that run to their end, and are counted once each. Pure. */
+/** Pure planning of Jobs and CronJobs. */
 @NullMarked
 package net.statemesh.zone.plan.workload.job;
 

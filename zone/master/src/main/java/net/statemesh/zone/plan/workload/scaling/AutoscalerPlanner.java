@@ -27,9 +27,9 @@ import net.statemesh.zone.plan.workload.Stock;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.Write;
 
-/** Decides how many replicas the target of a HorizontalPodAutoscaler is to have: the most that any of its metrics asks for, damped, within its range. */
+/** Plans a HorizontalPodAutoscaler: the highest proposal of its metrics, damped and clamped to its range. */
 public final class AutoscalerPlanner {
-    /** Between two looks. */
+    /** The evaluation interval. */
     public static final Duration PERIOD = Duration.ofSeconds(15);
 
     private static final String ABLE = "AbleToScale";
@@ -59,7 +59,7 @@ public final class AutoscalerPlanner {
         return Scalable.find(stock, target.getKind(), scaler.getMetadata().getNamespace(), target.getName());
     }
 
-    /** By the usage of the target's pods, which is given by their names. */
+    /** Plans from the usage of the target's pods, by pod name. */
     public static WorkloadPlan plan(
             HorizontalPodAutoscaler scaler, Map<String, PodMetrics> usage, Damping damping, Scene scene) {
         AutoscalerPlanner planner = new AutoscalerPlanner(scaler, scene);
@@ -77,7 +77,7 @@ public final class AutoscalerPlanner {
                 ABLE,
                 "FailedGetScale",
                 "spec.scaleTargetRef is " + target.getKind() + "/" + target.getName()
-                        + ", which is not there; the accepted value is a " + Scalable.KINDS + " in this namespace");
+                        + ", which does not exist; the accepted value is a " + Scalable.KINDS + " in this namespace");
     }
 
     private void decide(Scalable target, Map<String, PodMetrics> usage, Damping damping) {
@@ -98,7 +98,7 @@ public final class AutoscalerPlanner {
         }
     }
 
-    /** While one metric is unknown, the others may add replicas but take none away. */
+    /** While a metric is unknown, the others can scale up but not down. */
     private Optional<Proposal> propose(Scalable target, Map<String, PodMetrics> usage) {
         List<Pod> pods = scene.stock().all(Pod.class, scaler.getMetadata().getNamespace()).stream()
                 .filter(pod -> LabelSelectors.matches(target.selector(), pod)
@@ -135,7 +135,7 @@ public final class AutoscalerPlanner {
                     ABLE,
                     true,
                     stable > proposal.replicas() ? "ScaleDownStabilized" : "ScaleUpStabilized",
-                    "recent recommendations hold the number back");
+                    "recent recommendations delay the change");
         }
         if (next != inRange) {
             set(

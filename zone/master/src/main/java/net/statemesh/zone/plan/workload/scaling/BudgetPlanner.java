@@ -23,10 +23,10 @@ import net.statemesh.zone.plan.workload.OwnPods;
 import net.statemesh.zone.plan.workload.Scene;
 import net.statemesh.zone.plan.workload.WorkloadPlan;
 
-/** Says in the status of a PodDisruptionBudget how many of its pods may be evicted; the API server counts that down. */
+/** Computes how many evictions a PodDisruptionBudget allows. The API server decrements that number. */
 public final class BudgetPlanner {
-    /** An eviction that was granted and has not shown after so long will not. */
-    private static final Duration EVICTION_SHOWS = Duration.ofMinutes(2);
+    /** A granted eviction that is not observed within this time is forgotten. */
+    private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String ALLOWED = "DisruptionAllowed";
 
@@ -74,15 +74,15 @@ public final class BudgetPlanner {
         return plan;
     }
 
-    /** Those whose eviction was granted and that do not show it yet. */
+    /** Returns the pods whose eviction was granted but is not observed yet. */
     private static Map<String, String> evicted(
             PodDisruptionBudgetStatus before, List<Pod> pods, Scene scene, WorkloadPlan plan) {
         Map<String, String> granted = Objects.requireNonNullElse(before.getDisruptedPods(), Map.of());
         Map<String, String> evicted = new TreeMap<>();
         for (Pod pod : pods) {
             Instant at = Metadata.time(granted.get(Metadata.name(pod))).orElse(Instant.EPOCH);
-            Duration left = Duration.between(scene.now(), at.plus(EVICTION_SHOWS));
-            // a younger pod has the name of the one that was meant
+            Duration left = Duration.between(scene.now(), at.plus(EVICTION_TIMEOUT));
+            // A pod created after the eviction only reuses the name.
             if (left.isPositive()
                     && !Metadata.isDeleting(pod)
                     && !Metadata.created(pod).isAfter(at)) {

@@ -14,8 +14,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spec.behavior} of one autoscaler: what it has proposed and done lately holds it back. A new leader begins as if the present number had just been
- * proposed, so it scales down only after a full window. Not safe for use by several threads.
+ * Applies one autoscaler's {@code spec.behavior}, using its recent proposals and sizes. A new leader treats the current
+ * size as just proposed, so it scales down only after a full window. Not thread-safe.
  */
 public final class Damping {
     /** The longest window that Kubernetes accepts. */
@@ -31,10 +31,10 @@ public final class Damping {
     private record Entry(Instant at, int replicas) {}
 
     private final List<Entry> proposals = new ArrayList<>();
-    /** The number of replicas at each look. */
+    /** The replica count at each evaluation. */
     private final List<Entry> sizes = new ArrayList<>();
 
-    /** As near to the proposal as all those within the windows agree on. */
+    /** Moves towards the proposal as far as all proposals in the stabilization windows allow. */
     int stabilised(@Nullable HorizontalPodAutoscalerBehavior behavior, int current, int proposed, Instant now) {
         if (proposals.isEmpty()) {
             proposals.add(new Entry(now, current));
@@ -48,7 +48,7 @@ public final class Damping {
         return Math.clamp(current, least, most);
     }
 
-    /** As near to the wanted number as the policies allow, counted from where each one's period began. */
+    /** Moves towards the wanted count as far as the policies allow, measured from the start of each policy's period. */
     int limited(@Nullable HorizontalPodAutoscalerBehavior behavior, int current, int wanted, Instant now) {
         remember(sizes, current, now);
         boolean up = wanted > current;

@@ -26,12 +26,12 @@ import net.statemesh.zone.plan.workload.Pods;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many replicas one metric of an autoscaler asks for.
+ * The replica count that one metric proposes.
  *
- * @param metric for people
+ * @param metric the metric's display name
  */
 record Proposal(int replicas, String metric, MetricStatus status) {
-    /** Within this share of the target nothing changes. */
+    /** A deviation from the target within this fraction changes nothing. */
     private static final double TOLERANCE = 0.1;
 
     private static final double PERCENT = 100;
@@ -45,7 +45,7 @@ record Proposal(int replicas, String metric, MetricStatus status) {
         }
     }
 
-    /** @param container empty: all of a pod's */
+    /** A metric's source. An empty container name means all containers. */
     private record Source(String resource, String container, MetricTarget target) {
         boolean isUtilization() {
             return target.getAverageUtilization() != null;
@@ -65,8 +65,9 @@ record Proposal(int replicas, String metric, MetricStatus status) {
     }
 
     /**
-     * Pods without figures are taken to speak against a change: idle when others ask for more, fully used when they ask for fewer. So are those that start,
-     * whose use of the processor says nothing of the load.
+     * Computes a proposal conservatively. Pods without metrics count as idle when scaling up, and as fully used when
+     * scaling down. Starting pods, whose CPU usage is not load, count as idle when scaling up and are otherwise
+     * ignored.
      */
     static Proposal of(MetricSpec spec, int current, List<Pod> pods, Map<String, PodMetrics> usage)
             throws UnknownException {
@@ -126,7 +127,7 @@ record Proposal(int replicas, String metric, MetricStatus status) {
         return new Source(one.getName(), one.getContainer(), one.getTarget());
     }
 
-    /** What a pod uses when it is just on target. */
+    /** Returns the pod's usage at exactly the target. */
     private static double aim(Source source, Pod pod) throws UnknownException {
         if (!source.isUtilization()) {
             return source.amount(source.target().getAverageValue());

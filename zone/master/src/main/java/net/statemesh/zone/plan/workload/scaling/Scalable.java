@@ -17,12 +17,12 @@ import net.statemesh.zone.plan.workload.Metadata;
 import net.statemesh.zone.plan.workload.Stock;
 import org.jspecify.annotations.Nullable;
 
-/** An object that wants a number of pods, and which these are. */
+/** An object with a replica count and a pod selector. */
 public record Scalable(HasMetadata object, int replicas, LabelSelector selector) {
-    /** Kinds that are. */
+    /** The supported kinds, for messages. */
     public static final String KINDS = "Deployment, StatefulSet, ReplicaSet, ReplicationController or Application";
 
-    /** Empty when there is none, or the kind is another. */
+    /** Returns empty if the object is missing or its kind is unsupported. */
     public static Optional<Scalable> find(Stock stock, String kind, String namespace, String name) {
         return switch (kind) {
             case "Deployment" ->
@@ -60,7 +60,7 @@ public record Scalable(HasMetadata object, int replicas, LabelSelector selector)
         };
     }
 
-    /** The topmost one above a pod or a ReplicaSet. */
+    /** Returns the top-level scalable owner of a pod or ReplicaSet. */
     static Optional<Scalable> above(HasMetadata object, Stock stock) {
         return controllerOf(object, stock)
                 .map(direct -> controllerOf(direct.object(), stock)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What goes by a workload's number of replicas: disruption budgets and autoscalers. Pure. */
+/** Pure planning of PodDisruptionBudgets and HorizontalPodAutoscalers. */
 @NullMarked
 package net.statemesh.zone.plan.workload.scaling;
 

@@ -26,7 +26,10 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.WorkloadReason;
 import net.statemesh.zone.plan.workload.Write;
 
-/** The claims of a StatefulSet's pods. The master deletes none: one that is to go with its pod or its set is owned by that, and collected with it. */
+/**
+ * Manages a StatefulSet's PersistentVolumeClaims. It never deletes one: the retention policy sets its owner, and
+ * garbage collection does the rest.
+ */
 final class Disks {
     private static final String DELETE = "Delete";
 
@@ -46,7 +49,7 @@ final class Disks {
         this.goWhenScaledDown = policy != null && DELETE.equals(policy.getWhenScaled());
     }
 
-    /** Gives the claims of a pod the owner that the policy asks for. */
+    /** Sets the owner of a pod's claims according to the retention policy. */
     void keepOwned(Pod pod, boolean isWanted) {
         Optional<HasMetadata> owner =
                 !isWanted && goWhenScaledDown ? Optional.of(pod) : goWithTheSet ? Optional.of(set) : Optional.empty();
@@ -56,7 +59,7 @@ final class Disks {
                 .forEach(claim -> own(claim, owner));
     }
 
-    /** Claims that scaling has left behind follow a change of the policy too. */
+    /** Applies the policy to claims that a scale-down left behind. */
     void keepLeftOnesOwned(Predicate<String> hasPod) {
         for (PersistentVolumeClaim claim : scene.stock()
                 .controlledBy(
@@ -77,7 +80,7 @@ final class Disks {
         }
     }
 
-    /** Makes the claims that a new pod needs and gives them to it; false while one of an earlier pod is on its way out. */
+    /** Creates and mounts a new pod's claims. Returns false while an earlier pod's claim is being deleted. */
     boolean provide(Pod pod) {
         String name = Metadata.name(pod);
         Optional<PersistentVolumeClaim> going = claims(name)
@@ -133,7 +136,7 @@ final class Disks {
         List<OwnerReference> owners = new ArrayList<>(claim.getMetadata().getOwnerReferences());
         Metadata.controller(claim).ifPresent(owners::remove);
         owner.map(Metadata::asController).ifPresent(owners::add);
-        // a set that is deleted and leaves its disks behind must not get them back
+        // A StatefulSet that was deleted with orphaning must not regain its claims.
         plan.add(new Write.Confirm(set));
         plan.add(new Write.Update(
                 claim,

@@ -4,7 +4,7 @@ package net.statemesh.zone.plan.workload.stateful;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import net.statemesh.zone.plan.workload.Counts;
 
-/** The numbers that a StatefulSet wants pods for, from {@code first} up to and without {@code end}. */
+/** A StatefulSet's desired ordinals, from {@code first} inclusive to {@code end} exclusive. */
 record Ordinals(long first, long end) {
     static Ordinals of(StatefulSetSpec spec) {
         long first =
@@ -12,7 +12,7 @@ record Ordinals(long first, long end) {
         return new Ordinals(first, first + Counts.of(spec.getReplicas()));
     }
 
-    /** The number in {@code STEM-NUMBER}; -1 for any other name. */
+    /** Returns the number in {@code STEM-NUMBER}, or -1 for any other name. */
     static long in(String name, String stem) {
         String rest = name.startsWith(stem + "-") ? name.substring(stem.length() + 1) : "";
         return rest.matches("0|[1-9][0-9]{0,9}") ? Long.parseLong(rest) : -1;

@@ -31,8 +31,8 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.plan.workload.WorkloadReason;
 
 /**
- * Decides what a StatefulSet needs next. A name is given again only when its pod is gone from the API, and the master removes a pod without its node's word
- * only when that node is fenced or has been taken out of the zone.
+ * Plans a StatefulSet. A name is reused only after its pod is gone from the API, and a pod is force-deleted only if its
+ * node is fenced or has left the zone.
  */
 public final class StatefulSetPlanner {
     private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
@@ -48,7 +48,7 @@ public final class StatefulSetPlanner {
     private final Disks disks;
     private final NavigableMap<Long, Replica> byOrdinal = new TreeMap<>();
     private final boolean ordered;
-    /** That of the pods before this update. */
+    /** The revision before this update. */
     private final ControllerRevision current;
 
     private final ControllerRevision update;
@@ -89,7 +89,7 @@ public final class StatefulSetPlanner {
             return plan;
         }
         revisions.newest(set.getSpec().getTemplate()).ifPresent(update -> {
-            // a set that was made anew over its pods has no status that says what these run
+            // A recreated StatefulSet has no status, so its adopted pods supply the revision.
             String before = set.getStatus() == null ? null : set.getStatus().getCurrentRevision();
             ControllerRevision current = revisions
                     .named(before)
@@ -137,7 +137,10 @@ public final class StatefulSetPlanner {
         }
     }
 
-    /** Whether waiting for it would be in vain: it has never started, crashes, or is of an update that was given up. */
+    /**
+     * Returns whether an unready pod is not worth waiting for: it is pending, crash-looping or from an abandoned
+     * update.
+     */
     private boolean isStuck(Replica replica) {
         Pod pod = pods.pod(replica);
         return !replica.ready()
@@ -188,7 +191,10 @@ public final class StatefulSetPlanner {
         }
     }
 
-    /** From the highest down; in order, each waits for the one before and for the health of those that stay. Gives whether the set may go on. */
+    /**
+     * Deletes surplus pods from the highest ordinal. With OrderedReady, it deletes one at a time while the others are
+     * available. Returns whether updates may proceed.
+     */
     private boolean scaleDown() {
         List<Replica> surplus = byOrdinal.descendingMap().entrySet().stream()
                 .filter(each -> !wanted.has(each.getKey()))
@@ -200,7 +206,7 @@ public final class StatefulSetPlanner {
         }
         if (!surplus.isEmpty() && unavailable() == 0) {
             Replica next = surplus.getFirst();
-            // one that does not serve goes only when it is the only such one
+            // An unavailable pod is deleted only if it is the only one.
             if (pods.isAvailable(next) || surplus.stream().skip(1).allMatch(pods::isAvailable)) {
                 pods.endByItsNode(next, Reason.SCALED_DOWN);
             }
@@ -208,25 +214,25 @@ public final class StatefulSetPlanner {
         return surplus.isEmpty();
     }
 
-    /** Pods of an old revision from the highest down, and those of drained nodes, while few enough are unavailable. */
+    /** Replaces outdated pods and those on draining nodes, from the highest ordinal and within maxUnavailable. */
     private void replace() {
         RollingUpdateStatefulSetStrategy rolling = spec.getUpdateStrategy().getRollingUpdate();
-        int mayLack = Math.max(
+        int maxUnavailable = Math.max(
                 1, Counts.roundedDown(rolling == null ? null : rolling.getMaxUnavailable(), (int) wanted.size(), 1));
-        long room = ordered && unavailable() > 0 ? 0 : mayLack - unavailable();
+        long budget = ordered && unavailable() > 0 ? 0 : maxUnavailable - unavailable();
         for (Map.Entry<Long, Replica> each : staying().descendingMap().entrySet()) {
             Replica replica = each.getValue();
             if (pods.isEnding(replica) || !pods.roster().life(replica).reports()) {
                 continue;
             }
-            // one that does not serve is not missed, and may wait for nothing but another node
-            if (pods.roster().isLeaving(replica) && (room > 0 || (!replica.ready() && unavailable() == 1))) {
+            // Evicting the only unavailable pod costs no availability, and it may need another node.
+            if (pods.roster().isLeaving(replica) && (budget > 0 || (!replica.ready() && unavailable() == 1))) {
                 pods.evict(replica);
                 return;
             }
             if (isOutdated(each.getKey(), replica)
-                    && (room > 0 || (!ordered && !replica.ready() && unavailable() <= mayLack))) {
-                room -= pods.isAvailable(replica) ? 1 : 0;
+                    && (budget > 0 || (!ordered && !replica.ready() && unavailable() <= maxUnavailable))) {
+                budget -= pods.isAvailable(replica) ? 1 : 0;
                 pods.end(replica, Reason.NEW_REVISION);
             }
         }
@@ -276,7 +282,7 @@ public final class StatefulSetPlanner {
         return Revisions.hash(pods.pod(replica)).equals(Metadata.name(revision));
     }
 
-    /** So many of the first pods keep their revision. */
+    /** Returns how many of the first pods keep their revision. */
     private int partition() {
         RollingUpdateStatefulSetStrategy rolling = spec.getUpdateStrategy().getRollingUpdate();
         return rolling == null ? 0 : Counts.of(rolling.getPartition());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** StatefulSets: pods with names, an order and disks of their own. Pure. */
+/** Pure planning of StatefulSets. */
 @NullMarked
 package net.statemesh.zone.plan.workload.stateful;
 

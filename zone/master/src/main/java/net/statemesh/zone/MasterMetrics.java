@@ -16,12 +16,12 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.zone.cache.ZoneCache;
 import org.jspecify.annotations.Nullable;
 
-/** What a master sees of its zone, in numbers: nothing until it has seen it. */
-final class MasterFigures implements MeterBinder {
+/** The master's gauges. Those that count objects are NaN until the cache is synced. */
+final class MasterMetrics implements MeterBinder {
     private final BooleanSupplier leads;
     private final Supplier<@Nullable MasterView> view;
 
-    MasterFigures(BooleanSupplier leads, Supplier<@Nullable MasterView> view) {
+    MasterMetrics(BooleanSupplier leads, Supplier<@Nullable MasterView> view) {
         this.leads = leads;
         this.view = view;
     }
@@ -29,23 +29,23 @@ final class MasterFigures implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("statemesh.master.leads", () -> leads.getAsBoolean() ? 1 : 0)
-                .description("Whether this master is the one that acts")
+                .description("Whether this master is the leader")
                 .register(registry);
         for (Phase phase : Phase.values()) {
             gauge("statemesh.applications", cache -> applications(cache, phase))
                     .tag("phase", ApiWord.of(phase))
-                    .description("Applications by how they are doing")
+                    .description("Applications by phase")
                     .register(registry);
         }
         for (NodeLife life : NodeLife.values()) {
             if (life != NodeLife.GONE) {
                 gauge("statemesh.nodes", cache -> nodes(cache, life))
                         .tag("life", ApiWord.of(life))
-                        .description("Nodes by whether they are there")
+                        .description("Nodes by state")
                         .register(registry);
             }
         }
-        gauge("statemesh.replicas.waiting", MasterFigures::waiting)
+        gauge("statemesh.replicas.waiting", MasterMetrics::waiting)
                 .description("Pods that have no node yet")
                 .register(registry);
     }
@@ -76,7 +76,7 @@ final class MasterFigures implements MeterBinder {
 
     private static long waiting(ZoneCache cache) {
         return cache.pods().getIndexer().list().stream()
-                .filter(MasterFigures::isWaiting)
+                .filter(MasterMetrics::isWaiting)
                 .count();
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import net.statemesh.api.Annotations;
 import org.junit.jupiter.api.Test;
 
-class WorkloadRightsTest {
+class WorkloadPermissionsTest {
     @Test
     void nobodyMayWriteWorkloadsOnAnExistingCluster() {
         assertThat(groups(Roles.master())).doesNotContain("apps", "batch");

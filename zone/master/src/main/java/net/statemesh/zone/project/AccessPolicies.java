@@ -23,19 +23,20 @@ import net.statemesh.zone.plan.project.ProjectObjects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policies of applications that say themselves who may connect. The project's policy leaves such an application out only while the
- * one of its own stands, so that it is never without a wall. Each step shows up in the cache, which brings the next one.
+ * Maintains the NetworkPolicies of applications with their own access or egress rules. The project's policy excludes an
+ * application only while its own ingress policy exists, so it is always isolated. Each write triggers the next step
+ * through the cache.
  */
-final class AccessWalls {
+final class AccessPolicies {
     private final KubernetesClient client;
     private final ZoneCache cache;
 
-    AccessWalls(KubernetesClient client, ZoneCache cache) {
+    AccessPolicies(KubernetesClient client, ZoneCache cache) {
         this.client = client;
         this.cache = cache;
     }
 
-    /** Brings the policies of a project's applications to what these say; gives those that the project's own is to leave out. */
+    /** Reconciles the policies, and returns the applications that the project's policy should exclude. */
     List<String> build(String project) {
         Map<String, NetworkPolicy> present = present(project);
         Set<String> leftOut =
@@ -49,12 +50,12 @@ final class AccessWalls {
                 AccessBlueprint.of(application, application.getStatus().id()).ifPresent(wanted -> {
                     String name = application.getMetadata().getName();
                     NetworkPolicy stands = present.remove(name);
-                    // what keeps visitors away stays until the project's own policy does so again
+                    // The ingress rule stays until the project's policy covers the application again.
                     boolean isStillNeeded = application.getSpec().access() == null && leftOut.contains(name);
                     if (!isStillNeeded && (stands == null || !stands.getSpec().equals(wanted.getSpec()))) {
-                        client.resource(wanted).patch(ProjectWalls.APPLY);
+                        client.resource(wanted).patch(ProjectObjectWriter.APPLY);
                     }
-                    if (application.getSpec().access() != null && stands != null && isAboutVisitors(stands)) {
+                    if (application.getSpec().access() != null && stands != null && restrictsIngress(stands)) {
                         apart.add(name);
                     }
                 });
@@ -68,7 +69,7 @@ final class AccessWalls {
         return apart;
     }
 
-    /** By the name of their application. */
+    /** Returns the existing policies by application name. */
     private Map<String, NetworkPolicy> present(String project) {
         Map<String, NetworkPolicy> found = new HashMap<>();
         for (NetworkPolicy policy :
@@ -82,7 +83,7 @@ final class AccessWalls {
         return found;
     }
 
-    private static boolean isAboutVisitors(NetworkPolicy policy) {
+    private static boolean restrictsIngress(NetworkPolicy policy) {
         return policy.getSpec().getPolicyTypes().contains("Ingress");
     }
 

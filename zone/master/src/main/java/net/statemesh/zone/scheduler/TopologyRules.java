@@ -7,9 +7,12 @@ import java.util.Map;
 import net.statemesh.api.application.Domain;
 import org.jspecify.annotations.Nullable;
 
-/** What one pod's rules mean in the zone as it is now: looked up once a decision, then asked for every node. */
-final class Surroundings {
-    /** @param least replicas in the eligible domain that has fewest */
+/**
+ * Evaluates one pod's spread, affinity and anti-affinity rules. The counts are looked up once per decision and used for
+ * every node.
+ */
+final class TopologyRules {
+    /** A spread rule with its counts. {@code least} is the count of the emptiest eligible domain. */
     private record Spread(SpreadRule rule, Map<String, Integer> replicas, int least, String ahead, String unlabelled) {
         int above(String domain) {
             return replicas.getOrDefault(domain, 0) + 1 - least;
@@ -28,10 +31,10 @@ final class Surroundings {
     private final List<Spread> spread = new ArrayList<>();
     private final List<Neighbours> near = new ArrayList<>();
     private final List<Neighbours> apart = new ArrayList<>();
-    /** Names under which others keep the pod away. */
+    /** The names through which other pods' anti-affinity matches this pod. */
     private final List<String> repelled;
 
-    Surroundings(PodRequest pod, ApplicationIndex applications, Eligibility eligible) {
+    TopologyRules(PodRequest pod, ApplicationIndex applications, Eligibility eligible) {
         this.pod = pod;
         this.applications = applications;
         for (SpreadRule rule : pod.spread()) {
@@ -52,7 +55,7 @@ final class Surroundings {
         repelled = applications.repelledAs(pod);
     }
 
-    /** Gives why a required spread rule keeps the pod off the node, or null. */
+    /** Returns why a required spread rule rejects the node, or null. */
     @Nullable
     String spreadRefusal(NodeFacts node) {
         for (Spread each : spread) {
@@ -69,7 +72,7 @@ final class Surroundings {
         return null;
     }
 
-    /** The first replica of an application that wants to be near itself may go anywhere. */
+    /** The first replica with affinity to its own application may go anywhere. */
     @Nullable
     String nearRefusal(NodeFacts node) {
         for (Neighbours each : near) {
@@ -81,7 +84,7 @@ final class Surroundings {
         return null;
     }
 
-    /** Both ways: those that the pod wants to be apart from, and those that want to be apart from it. */
+    /** Checks the pod's own anti-affinity and that of other pods. */
     @Nullable
     String apartRefusal(NodeFacts node) {
         for (Neighbours each : apart) {
@@ -92,7 +95,7 @@ final class Surroundings {
         return !repelled.isEmpty() && isRepelling(node) ? "near replicas that keep this application apart" : null;
     }
 
-    /** From 0 to 1: how well the node keeps the spread rules, required or not; 1 without any. */
+    /** Rates the node from 0 to 1 by its worst spread rule. */
     double spreadRate(NodeFacts node) {
         double worst = 1;
         for (Spread each : spread) {
@@ -102,7 +105,7 @@ final class Surroundings {
         return worst;
     }
 
-    /** From 0 to 1: share of the preferred neighbour rules that hold on the node; 1 without any. */
+    /** Returns the share of preferred affinity rules that hold, or 1 without any. */
     double neighbourRate(NodeFacts node) {
         int rules = 0;
         int kept = 0;
@@ -147,7 +150,7 @@ final class Surroundings {
         return false;
     }
 
-    /** Costs as much as the application has domains, not as the zone has. */
+    /** Iterates over the application's domains rather than the zone's. */
     private static int least(Map<String, Integer> replicas, Map<String, Integer> eligible) {
         int used = 0;
         int least = Integer.MAX_VALUE;

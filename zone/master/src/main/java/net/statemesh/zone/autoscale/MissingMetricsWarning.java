@@ -4,19 +4,19 @@ package net.statemesh.zone.autoscale;
 import java.util.Optional;
 import net.statemesh.zone.plan.autoscale.Scaler;
 
-/** Notices that the figures of one application stay out, and says so once. */
-final class Blindness {
-    /** Longer than a replica warms up and a router that has ended is waited for. */
+/** Warns once when an application's metrics have been missing for too long. */
+final class MissingMetricsWarning {
+    /** Longer than a replica's warm-up and the wait for a terminated router. */
     static final long PATIENCE_MILLIS = 90_000;
 
     private long seenMillis;
     private boolean said;
 
-    Blindness(long nowMillis) {
+    MissingMetricsWarning(long nowMillis) {
         seenMillis = nowMillis;
     }
 
-    /** What the owner is to be told now. */
+    /** Returns the warning if it is due now. */
     Optional<String> of(Scaler.Look look) {
         Optional<String> missing = missing(look);
         if (missing.isEmpty() || look.starting()) {

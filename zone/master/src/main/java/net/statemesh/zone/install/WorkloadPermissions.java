@@ -9,10 +9,10 @@ import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.access.ProjectRole;
 
 /**
- * The additional permissions where the master runs workloads. An existing cluster gets none: that cluster's controllers would make any pod that a
- * template asks for, also one that takes over its node.
+ * The additional RBAC permissions where the master runs workloads. An existing cluster gets none, because its
+ * controllers would create any pod from a template, even one that takes over its node.
  */
-final class WorkloadRights {
+final class WorkloadPermissions {
     private static final String APPS = "apps";
     private static final String BATCH = "batch";
     private static final String POLICY = "policy";
@@ -22,9 +22,9 @@ final class WorkloadRights {
     private static final List<String> SCALE = List.of("get", "update", "patch");
     private static final List<String> PATCH = List.of("patch");
 
-    private WorkloadRights() {}
+    private WorkloadPermissions() {}
 
-    /** For the ClusterRole of this name. */
+    /** Returns the additional rules for the named ClusterRole. */
     static List<PolicyRule> of(String role) {
         return switch (role) {
             case Roles.MASTER -> ofMaster();

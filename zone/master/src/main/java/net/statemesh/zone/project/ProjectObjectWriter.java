@@ -23,18 +23,18 @@ import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the objects of a project where they are missing or differ. */
-final class ProjectWalls {
+/** Creates or updates a project's namespace, network policies, quota and owner binding. */
+final class ProjectObjectWriter {
     static final PatchContext APPLY = ServerSideApply.as(FieldManagers.MASTER);
 
     private final KubernetesClient client;
     private final ZoneCache cache;
-    private final AccessWalls access;
+    private final AccessPolicies access;
 
-    ProjectWalls(KubernetesClient client, ZoneCache cache) {
+    ProjectObjectWriter(KubernetesClient client, ZoneCache cache) {
         this.client = client;
         this.cache = cache;
-        this.access = new AccessWalls(client, cache);
+        this.access = new AccessPolicies(client, cache);
     }
 
     void build(ProjectObjects objects) {

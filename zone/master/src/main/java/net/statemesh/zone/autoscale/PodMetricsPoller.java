@@ -15,26 +15,33 @@ import net.statemesh.daemon.Daemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks metrics.k8s.io what pods use, on a thread of its own: a slow answer must not keep a sleeping application from waking. */
-final class UseWatch implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(UseWatch.class);
+/**
+ * Polls pod usage from metrics.k8s.io. It has its own thread, so that a slow response cannot delay waking an
+ * application.
+ */
+final class PodMetricsPoller implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PodMetricsPoller.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final long STALE_MILLIS = 60_000;
 
     private final KubernetesClient client;
     private final LongSupplier millis;
-    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Sample> samples = new ConcurrentHashMap<>();
     private final Daemon daemon;
 
-    private record Answer(Map<String, PodMetrics> pods, long atMillis) {}
+    private record Sample(Map<String, PodMetrics> pods, long atMillis) {}
 
-    /** @param projects those that have an application that goes by processor or memory */
-    UseWatch(KubernetesClient client, LongSupplier millis, Supplier<Set<String>> projects) {
+    /**
+     * Starts polling.
+     *
+     * @param projects the projects with an application that scales on CPU or memory
+     */
+    PodMetricsPoller(KubernetesClient client, LongSupplier millis, Supplier<Set<String>> projects) {
         this.client = client;
         this.millis = millis;
         daemon = Daemon.start("autoscale-use", Set.of(), () -> {
             Set<String> wanted = projects.get();
-            answers.keySet().retainAll(wanted);
+            samples.keySet().retainAll(wanted);
             wanted.forEach(this::ask);
             return PERIOD;
         });
@@ -48,17 +55,17 @@ final class UseWatch implements AutoCloseable {
                     .metrics(project)
                     .getItems()
                     .forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
-            answers.put(project, new Answer(pods, millis.getAsLong()));
+            samples.put(project, new Sample(pods, millis.getAsLong()));
         } catch (KubernetesClientException e) {
-            // a cluster need not measure its pods; the applications' events say so
+            // A cluster may have no metrics server. The applications' Events report that.
             LOG.debug("project={} is not measured", project, e);
-            answers.remove(project);
+            samples.remove(project);
         }
     }
 
-    /** By the names of pods; none where nothing is known. */
+    /** Returns the metrics by pod name, or none if they are missing or stale. */
     Map<String, PodMetrics> of(String project) {
-        Answer answer = answers.get(project);
+        Sample answer = samples.get(project);
         return answer == null || millis.getAsLong() - answer.atMillis() > STALE_MILLIS ? Map.of() : answer.pods();
     }
 

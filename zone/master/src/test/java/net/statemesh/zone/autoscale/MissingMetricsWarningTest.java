@@ -11,7 +11,7 @@ import net.statemesh.zone.plan.autoscale.Scaler;
 import net.statemesh.zone.plan.autoscale.Target;
 import org.junit.jupiter.api.Test;
 
-class BlindnessTest {
+class MissingMetricsWarningTest {
     private static Scaler.Look look(long nowMillis, int unmeasured) {
         return new Scaler.Look(
                 nowMillis,
@@ -25,8 +25,8 @@ class BlindnessTest {
 
     @Test
     void figuresThatStayOutAreToldOnceEachTime() {
-        long patience = Blindness.PATIENCE_MILLIS;
-        Blindness blindness = new Blindness(0);
+        long patience = MissingMetricsWarning.PATIENCE_MILLIS;
+        MissingMetricsWarning blindness = new MissingMetricsWarning(0);
 
         assertThat(blindness.of(look(patience - 1, 2))).isEmpty();
         assertThat(blindness.of(look(patience, 2))).get().asString().contains("metrics server");
