@@ -13,7 +13,7 @@ import net.statemesh.block.catalog.VolumeState.Term;
 import net.statemesh.block.store.CopyStore;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine that Ratis replicates. */
+/** The deterministic state machine that holds the metadata of all volumes. Ratis replicates it. */
 public final class Catalog {
     private final Map<String, VolumeState> volumes = new TreeMap<>();
 
@@ -29,7 +29,7 @@ public final class Catalog {
         return Optional.ofNullable(volumes.get(id));
     }
 
-    /** The volume afterwards. The time is only written down: nothing is decided by it. */
+    /** Returns the volume's new state. The time is only recorded and affects no decision. */
     public Optional<VolumeState> apply(Command command, long atMillis) {
         if (command instanceof Command.Create create) {
             volumes.putIfAbsent(create.volume(), created(create, atMillis));
@@ -84,7 +84,7 @@ public final class Catalog {
                 old.lastId(), old.all().stream().filter(each -> each.id() != id).toList());
     }
 
-    /** Only a head takes a copy out of step, and only then may that lose its place. */
+    /** Ignores a placement that omits an in-sync replica: only the primary may shrink the in-sync set. */
     private static VolumeState placed(VolumeState old, Command.Place place) {
         Copies copies = old.copies();
         if (place.revision() != old.revision()

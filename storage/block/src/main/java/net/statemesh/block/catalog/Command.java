@@ -4,14 +4,17 @@ package net.statemesh.block.catalog;
 import java.util.List;
 import java.util.Map;
 
-/** A change to one volume of the catalog. Each may come twice, or late; one that no longer fits changes nothing. Names are part of the log's format. */
+/**
+ * A change to one volume in the catalog. Duplicate and outdated commands are harmless. The names are part of the Raft
+ * log's format.
+ */
 public sealed interface Command {
     String volume();
 
     record Create(String volume, long sizeBytes, int copies, boolean fast, String keyCheck, boolean filling)
             implements Command {}
 
-    /** Adds a volume of a lost catalog, as its nodes remember it. */
+    /** Adds a volume from a lost catalog, as its nodes report it. */
     record Recover(String volume, VolumeState state) implements Command {}
 
     record Grow(String volume, long sizeBytes) implements Command {}
@@ -22,17 +25,17 @@ public sealed interface Command {
 
     record RemoveSnapshot(String volume, int id) implements Command {}
 
-    /** Counts only for the revision that it was planned for. */
+    /** Applies only if the volume still has this revision. */
     record Place(String volume, long revision, List<String> placed, List<String> leaving) implements Command {}
 
     /**
-     * Begins the epoch after this one.
+     * Makes a node the primary of the epoch after {@code epoch}.
      *
-     * @param attachment 0 for a head without a user
+     * @param attachment 0 for a maintenance primary
      */
     record Acquire(String volume, long epoch, String node, long token, long attachment) implements Command {}
 
-    /** What the head of this epoch has found and done. */
+    /** The primary's report of in-sync replicas and completed work. */
     record Update(
             String volume,
             long epoch,

@@ -14,42 +14,45 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import net.statemesh.block.catalog.VolumeState.Copies;
 
-/** Where copies belong. Volumes are thin, but their whole size is promised: a disk does not fill because customers use what they were given. */
+/**
+ * Chooses the nodes for volume replicas. Volumes are thin-provisioned, but placement reserves their full size, so that
+ * customers cannot overfill a disk.
+ */
 public final class CopyPlacement {
-    /** A node that restarts is waited for: catching up is far cheaper than a new copy. */
+    /** How long to wait for an unreachable node. Catching up is far cheaper than a rebuild. */
     public static final long PATIENCE_MILLIS = 10 * 60_000;
 
-    /** Each has a thread, files and some mebibytes of heap. */
+    /** Each replica needs a thread, files and a few MiB of heap. */
     private static final int MAX_COPIES_PER_NODE = 200;
 
-    private static final double MOST_PROMISED = 0.8;
-    private static final double MOST_USED = 0.9;
+    private static final double MAX_RESERVED_RATIO = 0.8;
+    private static final double MAX_USED_RATIO = 0.9;
 
     private final Map<String, Host> hosts = new TreeMap<>();
-    private final Map<String, Long> promisedBytes = new HashMap<>();
+    private final Map<String, Long> reservedBytes = new HashMap<>();
     private final Map<String, Integer> copiesOn = new HashMap<>();
     private final Set<String> shedding = new HashSet<>();
 
     public CopyPlacement(List<Host> all, List<VolumeState> volumes) {
         all.forEach(host -> hosts.put(host.name(), host));
         for (VolumeState volume : volumes) {
-            volume.copies().placed().forEach(node -> promise(node, volume));
+            volume.copies().placed().forEach(node -> reserve(node, volume));
             shedding.addAll(volume.copies().leaving());
         }
     }
 
-    /** What is to change for this volume; later calls count with it. */
+    /** Returns the change that this volume needs. Later calls account for it. */
     public Optional<Command.Place> plan(VolumeState volume) {
         Copies copies = volume.copies();
         List<String> placed = new ArrayList<>(copies.placed());
         List<String> leaving = new ArrayList<>(copies.leaving());
-        // until then even a copy that is behind may be the only one that can be the second
+        // Until enough replicas are in sync, writes may need even a stale one.
         if (copies.inStep().size() >= copies.wanted()) {
             placed.removeIf(node -> leaving.contains(node) && !copies.inStep().containsKey(node));
             leaving.retainAll(placed);
         }
         for (String node : List.copyOf(placed)) {
-            if (!leaving.contains(node) && hasToGo(node, volume, placed) && replace(volume, placed, leaving)) {
+            if (!leaving.contains(node) && needsReplacement(node, volume, placed) && replace(volume, placed, leaving)) {
                 leaving.add(node);
                 shedding.add(node);
             }
@@ -64,7 +67,7 @@ public final class CopyPlacement {
                 : Optional.of(new Command.Place(volume.id(), volume.revision(), placed, leaving));
     }
 
-    private boolean hasToGo(String node, VolumeState volume, List<String> placed) {
+    private boolean needsReplacement(String node, VolumeState volume, List<String> placed) {
         Host host = hosts.get(node);
         if (host == null
                 || host.silentMillis() > PATIENCE_MILLIS
@@ -79,7 +82,7 @@ public final class CopyPlacement {
                 == 1;
         return host.isAway()
                 ? writesWait
-                : host.copiesBytes() > MOST_USED * host.roomBytes() && !shedding.contains(node);
+                : host.copiesBytes() > MAX_USED_RATIO * host.roomBytes() && !shedding.contains(node);
     }
 
     private boolean replace(VolumeState volume, List<String> placed, List<String> leaving) {
@@ -92,17 +95,17 @@ public final class CopyPlacement {
                 .filter(host -> !placed.contains(host.name()) || leaving.contains(host.name()))
                 .filter(host -> refusal(host, volume).isEmpty())
                 .min(Comparator.comparing((Host host) -> operators.contains(host.operator()))
-                        .thenComparingDouble(host -> (double) promised(host) / host.roomBytes()));
+                        .thenComparingDouble(host -> (double) reserved(host) / host.roomBytes()));
         best.ifPresent(host -> {
             if (!leaving.remove(host.name())) {
                 placed.add(host.name());
-                promise(host.name(), volume);
+                reserve(host.name(), volume);
             }
         });
         return best.isPresent();
     }
 
-    /** For people: why the other nodes take no copy. */
+    /** Explains why other nodes cannot take a replica. */
     public List<String> refusals(VolumeState volume) {
         return hosts.values().stream()
                 .filter(host -> !volume.copies().placed().contains(host.name()))
@@ -110,12 +113,12 @@ public final class CopyPlacement {
                 .toList();
     }
 
-    /** For people: which of its nodes cannot promise this size. */
+    /** Lists the volume's nodes that cannot reserve this size. */
     public List<String> refusalsToGrow(VolumeState volume, long sizeBytes) {
         return volume.copies().placed().stream()
                 .map(hosts::get)
                 .filter(host -> host != null && !host.isAway())
-                .flatMap(host -> lackOfRoom(host, sizeBytes - volume.sizeBytes()).stream())
+                .flatMap(host -> lackOfCapacity(host, sizeBytes - volume.sizeBytes()).stream())
                 .toList();
     }
 
@@ -124,10 +127,10 @@ public final class CopyPlacement {
             return Optional.of(host.name() + " does not respond");
         }
         if (host.use() != Host.Use.OPEN) {
-            return Optional.of(host.name() + " takes no new work");
+            return Optional.of(host.name() + " does not accept new replicas");
         }
-        if (host.failing().contains(volume.id()) || host.copiesBytes() > MOST_PROMISED * host.roomBytes()) {
-            return Optional.of(host.name() + " has a disk that is full or fails");
+        if (host.failing().contains(volume.id()) || host.copiesBytes() > MAX_RESERVED_RATIO * host.roomBytes()) {
+            return Optional.of(host.name() + " has a full or failing disk");
         }
         if (copiesOn.getOrDefault(host.name(), 0) >= MAX_COPIES_PER_NODE) {
             return Optional.of(host.name() + " has " + MAX_COPIES_PER_NODE + " replicas, which is the maximum");
@@ -136,20 +139,20 @@ public final class CopyPlacement {
             return Optional.of(host.name() + " syncs in " + host.syncMicros() + " µs, and fast is "
                     + Host.FAST_SYNC_MICROS + " or less");
         }
-        return lackOfRoom(host, volume.sizeBytes());
+        return lackOfCapacity(host, volume.sizeBytes());
     }
 
-    private Optional<String> lackOfRoom(Host host, long bytes) {
-        long left = Math.max(0, (long) (MOST_PROMISED * host.roomBytes()) - promised(host));
+    private Optional<String> lackOfCapacity(Host host, long bytes) {
+        long left = Math.max(0, (long) (MAX_RESERVED_RATIO * host.roomBytes()) - reserved(host));
         return bytes <= left ? Optional.empty() : Optional.of(host.name() + " can promise " + (left >> 20) + "Mi more");
     }
 
-    private void promise(String node, VolumeState volume) {
-        promisedBytes.merge(node, volume.sizeBytes(), Long::sum);
+    private void reserve(String node, VolumeState volume) {
+        reservedBytes.merge(node, volume.sizeBytes(), Long::sum);
         copiesOn.merge(node, 1, Integer::sum);
     }
 
-    private long promised(Host host) {
-        return promisedBytes.getOrDefault(host.name(), 0L);
+    private long reserved(Host host) {
+        return reservedBytes.getOrDefault(host.name(), 0L);
     }
 }

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What would stop if a node were switched off. Nodes that are away or leave count for nothing, so that two cannot go by relying on each other. */
+/**
+ * Determines whether volumes depend on a node. Unreachable and leaving nodes do not count, so two nodes cannot both
+ * leave by relying on each other.
+ */
 public final class Dependence {
     private static final int COPIES_THAT_SERVE = 2;
 
@@ -36,7 +39,10 @@ public final class Dependence {
                         inStepOn.computeIfAbsent(node, _ -> new ArrayList<>()).add(volume)));
     }
 
-    /** For people; empty when it may go. One that has anything may go only once it is known to leave. */
+    /**
+     * Returns why the node must stay, if it must. A node with in-sync replicas or a vote must first be marked as
+     * leaving.
+     */
     public Optional<String> on(String node) {
         List<VolumeState> volumes = inStepOn.getOrDefault(node, List.of());
         if (!leaving.contains(node)) {
@@ -49,10 +55,10 @@ public final class Dependence {
                 .count();
         if (stopping > 0) {
             return Optional.of(
-                    "volumes that need another node for their copy first: " + stopping + " (kubectl get volumes -A)");
+                    "volumes that need another node for their replica first: " + stopping + " (kubectl get volumes -A)");
         }
         return voters.contains(node) && 2 * stayingOf(voters) <= voters.size()
-                ? Optional.of("the catalog of volumes needs most of " + String.join(", ", voters))
+                ? Optional.of("the volume catalog needs a majority of " + String.join(", ", voters))
                 : Optional.empty();
     }
 

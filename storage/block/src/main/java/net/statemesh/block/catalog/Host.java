@@ -4,12 +4,12 @@ package net.statemesh.block.catalog;
 import java.util.Set;
 
 /**
- * A node, as the placement of copies sees it.
+ * A node, as replica placement sees it.
  *
- * @param operator copies of a volume go to different ones where they can
- * @param silentMillis since its last report
- * @param copiesBytes of its disk, what copies take
- * @param failing volumes whose copy there fails
+ * @param operator placement spreads a volume's replicas across operators
+ * @param silentMillis the age of its last report
+ * @param copiesBytes the disk space that replicas use
+ * @param failing volumes whose replica there is failing
  */
 public record Host(
         String name,
@@ -20,17 +20,16 @@ public record Host(
         long copiesBytes,
         long syncMicros,
         Set<String> failing) {
-    /** Disks with protection against power loss stay well below; others do not reach it. */
+    /** Only disks with power-loss protection sync this fast. */
     public static final long FAST_SYNC_MICROS = 500;
 
     private static final long AWAY_MILLIS = 3_000;
 
-    /** What the zone wants of the node. */
     public enum Use {
         OPEN,
-        /** Keeps its copies and gets no more. */
+        /** Keeps its replicas and gets no more. */
         CLOSED,
-        /** Its copies move where there is room. */
+        /** Its replicas move to other nodes. */
         LEAVING
     }
 
@@ -42,7 +41,7 @@ public record Host(
         return syncMicros <= FAST_SYNC_MICROS;
     }
 
-    /** What volumes could take if all else on the disk stayed. */
+    /** Returns the capacity for replicas, used or free. */
     public long roomBytes() {
         return freeBytes + copiesBytes;
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One volume in the catalog.
+ * The catalog entry of one volume.
  *
- * @param revision rises with each change
- * @param keyCheck by which a node sees that it was given the right key
- * @param filling whether extents that were never written are still to be fetched from a snapshot or a backup
- * @param scrubbedAtMillis when all copies were last read whole; when it was made, before that
+ * @param revision increases with each change
+ * @param keyCheck the fingerprint of the encryption key
+ * @param filling whether a restore from a snapshot or backup is in progress
+ * @param scrubbedAtMillis the time of the last full scrub, initially the creation time
  */
 public record VolumeState(
         String id,
@@ -26,26 +26,26 @@ public record VolumeState(
     public static final long MAX_BYTES = 4L << 40;
 
     /**
-     * The time of one head.
+     * The term of one primary ({@code head}).
      *
-     * @param token drawn by that head, which knows by it that the term is its own
-     * @param attachment of the last head that had a user: who finds its own here knows that nobody wrote meanwhile
-     * @param change of this head's changes, the last that counted
+     * @param token a random number by which the primary recognizes its term
+     * @param attachment identifies the last mount; if it is unchanged, no other mount has written
+     * @param change the number of the primary's last applied update
      */
     public record Term(long epoch, String head, long token, long attachment, long change) {}
 
     /**
-     * Where a volume is.
+     * The replicas of a volume.
      *
-     * @param fast whether it needs disks that sync quickly
-     * @param placed nodes that have a copy or are to get one
-     * @param leaving those of them whose copy goes once there are enough others
-     * @param inStep by node, the identity of each copy that has every acknowledged write; none before the first head
+     * @param fast whether it needs fast disks
+     * @param placed nodes that have or will get a replica
+     * @param leaving placed nodes whose replica is being replaced
+     * @param inStep the identities of the in-sync replicas by node; empty before the first primary
      */
     public record Copies(
             int wanted, boolean fast, List<String> placed, List<String> leaving, Map<String, Long> inStep) {}
 
-    /** Their ids are never used twice. */
+    /** Snapshot ids are never reused. */
     public record Snapshots(int lastId, List<Snapshot> all) {
         public Optional<Snapshot> named(String name) {
             return all.stream().filter(each -> each.name.equals(name)).findFirst();
@@ -56,7 +56,7 @@ public record VolumeState(
         }
     }
 
-    /** Time and size are 0 while it is only wanted. */
+    /** A snapshot. Its time and size are 0 until it is taken. */
     public record Snapshot(int id, String name, long takenAtMillis, long sizeBytes) {
         public boolean wasTaken() {
             return takenAtMillis != 0;

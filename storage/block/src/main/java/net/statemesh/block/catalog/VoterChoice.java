@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Which nodes keep the catalog: three, or five where there are so many, of different operators where that can be. */
+/** Chooses the catalog's voters: three, or five if enough nodes exist, preferably of different operators. */
 public final class VoterChoice {
     public static final int FEW = 3;
     private static final int MANY = 5;
@@ -15,15 +15,15 @@ public final class VoterChoice {
     private VoterChoice() {}
 
     /**
-     * One more or one fewer, or the same: a successor comes before a voter goes.
+     * Adds or removes at most one voter. A replacement joins before a voter leaves.
      *
-     * @param hosts the voters among them
+     * @param hosts must include the voters
      */
     public static List<String> next(List<String> names, List<Host> hosts) {
         List<Host> voters = hosts.stream()
                 .filter(host -> names.contains(host.name()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<Host> staying = voters.stream().filter(host -> !hasToGo(host)).toList();
+        List<Host> staying = voters.stream().filter(host -> !needsReplacement(host)).toList();
         List<Host> candidates = hosts.stream()
                 .filter(host -> !voters.contains(host) && !host.isAway() && host.use() == Host.Use.OPEN)
                 .toList();
@@ -37,17 +37,17 @@ public final class VoterChoice {
         } else if (voters.size() > wanted) {
             voters.remove(Collections.max(
                     voters,
-                    Comparator.comparing(VoterChoice::hasToGo)
+                    Comparator.comparing(VoterChoice::needsReplacement)
                             .thenComparing(Host::isAway)
                             .thenComparing(byOperatorsVotes)));
         }
-        boolean mostAnswer = 2 * voters.stream().filter(Host::isAway).count() < voters.size();
-        return (mostAnswer ? voters.stream().map(Host::name) : names.stream())
+        boolean majorityResponds = 2 * voters.stream().filter(Host::isAway).count() < voters.size();
+        return (majorityResponds ? voters.stream().map(Host::name) : names.stream())
                 .sorted()
                 .toList();
     }
 
-    private static boolean hasToGo(Host host) {
+    private static boolean needsReplacement(Host host) {
         return host.use() == Host.Use.LEAVING || host.silentMillis() > CopyPlacement.PATIENCE_MILLIS;
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the zone agrees on about each volume: who may write, which copies count, where copies belong. */
+/** The volume catalog: each volume's primary, in-sync replicas and placement. */
 @NullMarked
 package net.statemesh.block.catalog;
 

@@ -3,21 +3,21 @@ package net.statemesh.block.copy;
 
 import net.statemesh.block.store.Blocks;
 
-/** What a copy says. */
+/** A replica's response to a {@link Request}. */
 public sealed interface Answer {
-    /** Answers that are one word. Their order is part of the protocol. */
+    /** Responses without a payload. Their order is part of the protocol. */
     enum Plain implements Answer {
-        /** And synced. */
+        /** The change is durable. */
         DONE,
-        /** The copy has not got that content, or it is damaged. */
+        /** The content is missing or damaged. */
         LACKING,
-        /** Ask again: the copy lives, but cannot serve this head yet. */
+        /** The replica cannot serve this primary yet; retry. */
         WAIT,
         /** A later epoch has begun. */
         FENCED
     }
 
-    /** The node of the writer that has a promise; empty for none. */
+    /** Names the node of the writer that holds the lease, or is empty. */
     record Holder(String writer) implements Answer {}
 
     record Opened(long identity) implements Answer {}
@@ -26,8 +26,7 @@ public sealed interface Answer {
 
     record Data(Blocks blocks) implements Answer {}
 
-    /** With the identity of the copy that says so. */
-    @SuppressWarnings("ArrayRecordComponent") // thousands, which nobody changes
+    @SuppressWarnings("ArrayRecordComponent") // large and never modified
     record Digests(long identity, long[] values) implements Answer {
         public long at(int index) {
             return index < values.length ? values[index] : Blocks.EMPTY;
@@ -36,6 +35,6 @@ public sealed interface Answer {
 
     record Verified(int nextExtent) implements Answer {}
 
-    /** The session is over. */
+    /** Ends the session. */
     record Failed(String why) implements Answer {}
 }

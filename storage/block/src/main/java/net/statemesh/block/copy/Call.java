@@ -2,10 +2,10 @@
 package net.statemesh.block.copy;
 
 /**
- * A request on its way.
+ * A request with its fencing data.
  *
- * @param epoch of the head; 0 for who is none, and may only probe and read snapshots
- * @param session rises with each connection of that head, so that what an old one still carries is refused
+ * @param epoch the primary's epoch; 0 for other callers, which may only probe and read snapshots
+ * @param session increases with each connection, so that late requests from an old one are rejected
  */
 public record Call(long id, long epoch, long session, Request request) {
     public static Call ofReader(Request request) {

@@ -15,15 +15,18 @@ import net.statemesh.block.store.CopyStore;
 import net.statemesh.block.store.DiskException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers for one copy of a volume. After a failure of its disk it forgets all that it knew, and begins with the journal. */
+/**
+ * Serves the requests to one volume replica, and rejects those of older epochs. After a disk failure it discards its
+ * store and recovers from the journal.
+ */
 public final class Copy {
-    /** How long a ping keeps later heads waiting. */
+    /** The lease duration: how long a ping blocks newer primaries. */
     public static final long PROMISE_MILLIS = 1_000;
 
     private static final int SLOTS_VERIFIED_AT_ONCE = 2;
     private static final int EXTENTS_VERIFIED_AT_ONCE = 1_024;
 
-    /** A call that needs the disk, and who waits for it. */
+    /** A call that needs the disk, with its callback. */
     public record Work(Call call, Consumer<Answer> answered) {}
 
     private final Supplier<CopyStore> opener;
@@ -37,7 +40,7 @@ public final class Copy {
         fence = new Fence(processStartMillis);
     }
 
-    /** For any thread; empty for a call that needs the disk. */
+    /** Responds on any thread, or returns empty if the call needs the disk. */
     public Optional<Answer> answerAtOnce(Call call) {
         return switch (call.request()) {
             case Request.Probe _ -> Optional.of(fence.holder(clockMillis.getAsLong()));
@@ -47,7 +50,7 @@ public final class Copy {
         };
     }
 
-    /** Does all of them with one sync. One thread at a time. */
+    /** Executes a batch with a shared commit. Calls must not overlap. */
     public void answer(List<Work> batch) {
         CopyStore open = store;
         store = null;
@@ -70,12 +73,12 @@ public final class Copy {
         }
     }
 
-    /** For the thread that calls {@link #answer}. */
+    /** Call only on the thread of {@link #answer}. */
     public long usedBytes() {
         return store == null ? 0 : store.usedBytes();
     }
 
-    /** For the thread that calls {@link #answer}. */
+    /** Call only on the thread of {@link #answer}. */
     public long snapshotBytes() {
         return store == null ? 0 : store.snapshotBytes();
     }
@@ -129,7 +132,7 @@ public final class Copy {
             case Request.Cut(int snapshot) -> done(() -> store.cut(snapshot));
             case Request.Keep(List<Integer> snapshots) -> done(() -> store.keep(snapshots));
             case Request.Open _, Request.Ping _, Request.Probe _, Request.Release _ ->
-                throw new IllegalArgumentException(request + " is the fence's");
+                throw new IllegalArgumentException(request + " must be handled by the fence");
         };
     }
 

@@ -3,7 +3,10 @@ package net.statemesh.block.copy;
 
 import net.statemesh.block.copy.Answer.Plain;
 
-/** Which head a copy serves, and what it has promised. For any thread: a busy disk must not make a living copy look dead. */
+/**
+ * Tracks the primary that a replica serves and its lease ("promise"). It is thread-safe, so that pings need not wait
+ * for a busy disk.
+ */
 final class Fence {
     private static final long UNKNOWN = -1;
 
@@ -14,12 +17,12 @@ final class Fence {
     private long promisedEpoch = UNKNOWN;
     private long promisedUntilMillis;
 
-    /** The process before may have promised something in its last moment. */
+    /** Assumes that the previous process granted a lease just before it exited. */
     Fence(long processStartMillis) {
         promisedUntilMillis = processStartMillis + Copy.PROMISE_MILLIS;
     }
 
-    /** Stops whoever came before, at once; {@code DONE} when the promise to them has run out, too. */
+    /** Fences the previous session immediately. Returns {@code DONE} once no earlier epoch holds a lease. */
     synchronized Plain open(Call call, String newWriter, long nowMillis) {
         if (call.epoch() == epoch && call.session() < session) {
             return Plain.WAIT;
@@ -37,6 +40,7 @@ final class Fence {
         return isServing && call.epoch() == epoch && call.session() == session;
     }
 
+    /** Returns whether a newer epoch has fenced the caller. */
     synchronized boolean hasSealed(Call call) {
         return call.epoch() < epoch;
     }

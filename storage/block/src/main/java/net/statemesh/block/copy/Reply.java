@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.block.copy;
 
-/** The answer to the call with this id. */
+/** The response to the {@link Call} with this id. */
 public record Reply(long id, Answer answer) {}

@@ -4,46 +4,44 @@ package net.statemesh.block.copy;
 import java.util.List;
 import net.statemesh.block.store.Blocks;
 
-/** What is asked of a copy. Asking twice does no harm. */
+/** An idempotent request to a replica. A read or write must stay within one extent. */
 public sealed interface Request {
-    /** Most extents that one request may look at or erase. */
+    /** The most extents that one request may cover. */
     int MAX_EXTENTS = 16_384;
 
-    /** Who holds the volume? Anybody may ask. */
+    /** Asks which writer holds the lease. */
     record Probe() implements Request {}
 
     /**
-     * Seals earlier epochs and sessions.
+     * Opens a session and fences earlier epochs and sessions.
      *
-     * @param writer the head's node; empty for a head that only looks after the copies, and gives way to anybody
+     * @param writer the primary's node; empty for a maintenance primary, which any other may replace
      */
     record Open(String writer) implements Request {}
 
-    /** Asks for the promise that no other head is served for {@link Copy#PROMISE_MILLIS}. */
+    /** Requests a lease, which blocks other primaries for {@link Copy#PROMISE_MILLIS}. */
     record Ping(long sentAtMillis) implements Request {}
 
-    /** Gives that promise back. */
+    /** Releases the lease. */
     record Release() implements Request {}
 
-    /** Within one extent. */
     record Read(int view, long firstBlock, int count) implements Request {}
 
-    /** Within one extent. */
     record Write(int view, long firstBlock, Blocks blocks) implements Request {}
 
     record Erase(long firstBlock, int count) implements Request {}
 
     record ListDigests(int view, int firstExtent, int count) implements Request {}
 
-    /** See {@link CopyStore#adopt}. */
+    /** See {@link net.statemesh.block.store.CopyStore#adopt}. */
     record Adopt(int view, int extent, long digest) implements Request {}
 
-    /** See {@link CopyStore#cut}. */
+    /** See {@link net.statemesh.block.store.CopyStore#cut}. */
     record Cut(int snapshot) implements Request {}
 
-    /** See {@link CopyStore#keep}. */
+    /** See {@link net.statemesh.block.store.CopyStore#keep}. */
     record Keep(List<Integer> snapshots) implements Request {}
 
-    /** Reads a few of these extents, from the first on, for their checksums. */
+    /** Verifies the checksums of the first few of these extents. */
     record Verify(int firstExtent, int count) implements Request {}
 }

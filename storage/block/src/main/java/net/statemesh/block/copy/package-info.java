@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a head asks of a copy, and how the copy answers and fences. */
+/** The protocol between a primary and its replicas, and the replica's side of it. */
 @NullMarked
 package net.statemesh.block.copy;
 

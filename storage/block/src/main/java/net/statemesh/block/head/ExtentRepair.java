@@ -14,14 +14,14 @@ import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Makes one extent of one view equal on some copies, while nobody writes it. All copies in step have every acknowledged write, so each of them that is
- * not damaged is right; the commonest needs least work, and outvotes a disk that has lied.
+ * Makes one extent of one view equal on the given replicas. The caller must block writes to it. Every undamaged in-sync
+ * replica is a valid source. The most common digest wins, which needs the least work and outvotes a faulty disk.
  *
- * @param ended told whether they are equal now
+ * @param ended receives whether the repair succeeded
  */
-record ExtentRepair(Geometry geometry, List<Link> links, int view, int extent, Consumer<Boolean> ended) {
+record ExtentRepair(Geometry geometry, List<ReplicaClient> links, int view, int extent, Consumer<Boolean> ended) {
     void start() {
-        Link.askAll(links, new Request.ListDigests(view, extent, 1), answers -> {
+        ReplicaClient.askAll(links, new Request.ListDigests(view, extent, 1), answers -> {
             if (answers.stream().allMatch(Answer.Digests.class::isInstance)) {
                 choose(answers.stream()
                         .map(answer -> ((Answer.Digests) answer).at(0))
@@ -34,7 +34,7 @@ record ExtentRepair(Geometry geometry, List<Link> links, int view, int extent, C
 
     private void choose(List<Long> digests) {
         List<Long> trusted = IntStream.range(0, links.size())
-                .filter(i -> links.get(i).role() == Link.Role.IN_STEP)
+                .filter(i -> links.get(i).role() == ReplicaClient.Role.IN_STEP)
                 .mapToObj(digests::get)
                 .toList();
         if (trusted.isEmpty()) {
@@ -45,13 +45,13 @@ record ExtentRepair(Geometry geometry, List<Link> links, int view, int extent, C
                 trusted,
                 Comparator.comparingInt(
                         digest -> digest == Blocks.DAMAGED ? 0 : Collections.frequency(trusted, digest)));
-        List<Link> wrong = those(links, digests, digest -> digest != right);
+        List<ReplicaClient> wrong = those(links, digests, digest -> digest != right);
         if (wrong.isEmpty()) {
             ended.accept(true);
             return;
         }
-        Link.askAll(wrong, new Request.Adopt(view, extent, right), answers -> {
-            List<Link> lacking = those(wrong, answers, answer -> answer != Plain.DONE);
+        ReplicaClient.askAll(wrong, new Request.Adopt(view, extent, right), answers -> {
+            List<ReplicaClient> lacking = those(wrong, answers, answer -> answer != Plain.DONE);
             if (lacking.isEmpty()) {
                 ended.accept(true);
             } else {
@@ -60,13 +60,13 @@ record ExtentRepair(Geometry geometry, List<Link> links, int view, int extent, C
         });
     }
 
-    private void transfer(Link source, List<Link> targets, long digest) {
+    private void transfer(ReplicaClient source, List<ReplicaClient> targets, long digest) {
         long first = geometry.firstBlockOf(extent);
         source.ask(new Request.Read(view, first, geometry.extentBlocks()), answer -> {
             if (answer instanceof Answer.Data(Blocks blocks)
                     && Blocks.digest(blocks.seals()) == digest
                     && blocks.isIntact()) {
-                Link.askAll(
+                ReplicaClient.askAll(
                         targets,
                         new Request.Write(view, first, blocks),
                         answers -> ended.accept(answers.stream().allMatch(Plain.DONE::equals)));
@@ -76,7 +76,7 @@ record ExtentRepair(Geometry geometry, List<Link> links, int view, int extent, C
         });
     }
 
-    private static <T> List<Link> those(List<Link> asked, List<T> answers, Predicate<T> wanted) {
+    private static <T> List<ReplicaClient> those(List<ReplicaClient> asked, List<T> answers, Predicate<T> wanted) {
         return IntStream.range(0, asked.size())
                 .filter(i -> wanted.test(answers.get(i)))
                 .mapToObj(asked::get)

@@ -14,17 +14,26 @@ import java.util.function.Predicate;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Request;
-import net.statemesh.block.head.Link.Role;
+import net.statemesh.block.head.ReplicaClient.Role;
 import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.CopyStore;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Reads and writes a volume for one epoch. A write is done when every copy in step has synced it, and at least two disks have. Where that cannot be, it
- * waits, for as long as it takes: an error would make a file system give up. Once the head has ended, nothing that was under way is answered.
+ * The primary of a volume for one epoch.
+ *
+ * <p>A write goes to all in-sync and joining replicas. It completes when every in-sync replica, and at least two disks,
+ * have synced it. Otherwise it waits indefinitely, because an error would shut the file system down.
+ *
+ * <p>A read tries the in-sync replicas in turn, the local one first. It completes only while all of them grant a lease,
+ * so a fenced primary cannot return stale data. A range lock orders overlapping requests, and none starts until
+ * {@link Maintenance} has made the replicas equal.
+ *
+ * <p>All methods and callbacks run on one thread and never block. Waiting work is retried on each tick and state
+ * change. After the primary is closed or fenced, pending requests never complete.
  */
 public final class Head {
-    /** How often {@link #tick} is to be called. */
+    /** The interval between calls of {@link #tick}. */
     public static final long TICK_MILLIS = 50;
 
     private static final long STALL_MILLIS = 4 * TICK_MILLIS;
@@ -32,26 +41,26 @@ public final class Head {
     private final Surroundings world;
     private final boolean isWriter;
     private final Runnable fenced;
-    private final Turnstile turnstile = new Turnstile();
-    private final Members members;
-    private final Upkeep upkeep;
-    private List<Runnable> held = new ArrayList<>();
+    private final RangeLock rangeLock = new RangeLock();
+    private final ReplicaMembership members;
+    private final Maintenance maintenance;
+    private List<Runnable> waiting = new ArrayList<>();
     private long sessions;
     private long tickedAtMillis;
     private boolean hasEnded;
     private boolean isReviewing;
     private boolean wantsReview;
 
-    /** @param fenced told once, when a later epoch has begun or the volume is no more */
+    /** Starts the primary. It runs {@code fenced} once if a newer epoch begins or the volume is deleted. */
     public Head(Surroundings world, Geometry geometry, Takeover.Won won, Runnable fenced) {
         this.world = world;
         this.fenced = fenced;
         isWriter = won.isWriter();
         Request.Open open = new Request.Open(isWriter ? world.node() : "");
-        members = new Members(
-                new Link.Context(world, won.volume().term().epoch(), open, () -> ++sessions, this::review, this::fence),
+        members = new ReplicaMembership(
+                new ReplicaClient.Context(world, won.volume().term().epoch(), open, () -> ++sessions, this::review, this::fence),
                 won);
-        upkeep = new Upkeep(geometry, members, turnstile, this::review);
+        maintenance = new Maintenance(geometry, members, rangeLock, this::review);
         tickedAtMillis = world.nowMillis();
     }
 
@@ -59,20 +68,20 @@ public final class Head {
         return members.volume();
     }
 
-    /** Within one extent. */
+    /** Writes blocks within one extent. */
     public void write(long firstBlock, Blocks blocks, Runnable done) {
         change(firstBlock, blocks.count(), new Request.Write(CopyStore.LIVE, firstBlock, blocks), done);
     }
 
-    /** Of {@link Request#MAX_EXTENTS} at most. */
+    /** Erases at most {@link Request#MAX_EXTENTS} extents. */
     public void erase(long firstBlock, int count, Runnable done) {
         change(firstBlock, count, new Request.Erase(firstBlock, count), done);
     }
 
     private void change(long firstBlock, int count, Request request, Runnable done) {
         when(
-                upkeep::isSettled,
-                () -> turnstile.enter(
+                maintenance::isSettled,
+                () -> rangeLock.enter(
                         firstBlock,
                         count,
                         true,
@@ -84,9 +93,9 @@ public final class Head {
 
     private void replicate(Request request, Runnable done) {
         when(
-                () -> members.written().size() >= Members.LEAST,
-                () -> Link.askAll(members.written(), request, answers -> {
-                    if (Collections.frequency(answers, Answer.Plain.DONE) >= Members.LEAST) {
+                () -> members.written().size() >= ReplicaMembership.LEAST,
+                () -> ReplicaClient.askAll(members.written(), request, answers -> {
+                    if (Collections.frequency(answers, Answer.Plain.DONE) >= ReplicaMembership.LEAST) {
                         done.run();
                     } else {
                         replicate(request, done);
@@ -95,22 +104,22 @@ public final class Head {
     }
 
     /**
-     * Within one extent.
+     * Reads blocks within one extent.
      *
-     * @param take is offered what one copy after the other has, until it accepts that
-     * @param done told whether it did; only then may what it took be shown to anybody
+     * @param take receives each replica's data in turn until it accepts one
+     * @param done receives whether it did; the data must not be exposed earlier
      */
     public void read(long firstBlock, int count, Predicate<Blocks> take, Consumer<Boolean> done) {
         Predicate<Answer> accept =
                 answer -> answer instanceof Answer.Data(Blocks blocks) && blocks.count() == count && take.test(blocks);
-        inquire(firstBlock, count, new Request.Read(CopyStore.LIVE, firstBlock, count), accept, done);
+        readLocked(firstBlock, count, new Request.Read(CopyStore.LIVE, firstBlock, count), accept, done);
     }
 
-    private void inquire(
+    private void readLocked(
             long firstBlock, long count, Request request, Predicate<Answer> accept, Consumer<Boolean> done) {
         when(
-                upkeep::isSettled,
-                () -> turnstile.enter(
+                maintenance::isSettled,
+                () -> rangeLock.enter(
                         firstBlock,
                         count,
                         false,
@@ -124,8 +133,8 @@ public final class Head {
                                 }))));
     }
 
-    private void askOne(Request request, Predicate<Answer> accept, List<Link> refused, Consumer<Boolean> done) {
-        Optional<Link> nearest = members.in(Role.IN_STEP).stream()
+    private void askOne(Request request, Predicate<Answer> accept, List<ReplicaClient> refused, Consumer<Boolean> done) {
+        Optional<ReplicaClient> nearest = members.in(Role.IN_STEP).stream()
                 .filter(link -> !refused.contains(link))
                 .max(Comparator.comparing(link -> link.node.equals(world.node())));
         nearest.ifPresentOrElse(
@@ -134,9 +143,9 @@ public final class Head {
                         done.accept(true);
                         return;
                     }
-                    if (!answer.equals(Link.GIVEN_UP)) {
+                    if (!answer.equals(ReplicaClient.GIVEN_UP)) {
                         refused.add(link);
-                        upkeep.noteDamage();
+                        maintenance.noteDamage();
                     }
                     askOne(request, accept, refused, done);
                 }),
@@ -150,45 +159,45 @@ public final class Head {
         if (condition.getAsBoolean()) {
             work.run();
         } else {
-            held.add(() -> when(condition, work));
+            waiting.add(() -> when(condition, work));
         }
     }
 
-    /** What the catalog has said of the volume, at whatever time. */
+    /** Accepts a catalog entry, which may be outdated. */
     public void learn(VolumeState state) {
         members.learn(state);
         review();
     }
 
-    /** Lets all copies read all that they have, and mends what is damaged. */
+    /** Starts to verify and repair all replicas. */
     public void scrub() {
-        upkeep.scrub();
+        maintenance.scrub();
     }
 
-    /** Nothing is left to fetch from the volume's source. */
+    /** Records that the restore has completed. */
     public void noteFilled() {
         members.noteFilled();
     }
 
-    /** Whether it has nothing to do for the copies that answer. */
+    /** Returns whether no maintenance is pending. */
     public boolean isIdle() {
-        return upkeep.isIdle();
+        return maintenance.isIdle();
     }
 
     public HeadStatus status() {
         Map<String, String> troubles = new TreeMap<>();
         members.all().forEach(link -> troubles.put(link.node, link.trouble()));
         troubles.values().removeIf(String::isEmpty);
-        List<Link> written = members.written();
-        boolean serves = upkeep.isSettled()
-                && written.size() >= Members.LEAST
-                && written.stream().allMatch(Link::isSound);
+        List<ReplicaClient> written = members.written();
+        boolean serves = maintenance.isSettled()
+                && written.size() >= ReplicaMembership.LEAST
+                && written.stream().allMatch(ReplicaClient::isSound);
         return new HeadStatus(
                 volume().term().epoch(),
                 isWriter,
                 serves,
                 members.in(Role.JOINING).stream().map(link -> link.node).toList(),
-                upkeep.rebuiltPercent(),
+                maintenance.rebuiltPercent(),
                 troubles);
     }
 
@@ -196,14 +205,14 @@ public final class Head {
         if (!hasEnded) {
             review();
             members.tick();
-            upkeep.tick();
+            maintenance.tick();
         }
     }
 
-    /** Gives the promises back, so that the next head need not wait. */
+    /** Releases the leases, so that the next primary need not wait. */
     public void close() {
         hasEnded = true;
-        members.all().forEach(Link::close);
+        members.all().forEach(ReplicaClient::close);
     }
 
     private void fence() {
@@ -213,7 +222,7 @@ public final class Head {
         }
     }
 
-    /** What it sets going may call for another one, which follows it. */
+    /** Updates membership and maintenance, and retries waiting work. Nested calls are deferred. */
     private void review() {
         wantsReview = true;
         if (isReviewing) {
@@ -224,15 +233,15 @@ public final class Head {
         while (wantsReview && !hasEnded) {
             wantsReview = false;
             members.review();
-            upkeep.review();
-            List<Runnable> due = held;
-            held = new ArrayList<>();
+            maintenance.review();
+            List<Runnable> due = waiting;
+            waiting = new ArrayList<>();
             due.forEach(Runnable::run);
         }
         isReviewing = false;
     }
 
-    /** Silence while this process did not run is nobody's fault. */
+    /** A pause of this process must not count as a replica's timeout. */
     private void excuseOwnStall() {
         long gapMillis = world.nowMillis() - tickedAtMillis;
         tickedAtMillis += gapMillis;

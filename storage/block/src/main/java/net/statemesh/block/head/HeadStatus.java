@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a head says of itself.
+ * The status of a primary.
  *
- * @param writer whether it has a user
+ * @param writer false for a maintenance primary
  * @param serving whether a write would be acknowledged now
- * @param joining nodes whose copies are being rebuilt
- * @param troubles by node, what is wrong with its copy
+ * @param joining nodes whose replicas are being rebuilt
+ * @param troubles the problem of each replica, by node
  */
 public record HeadStatus(
         long epoch,

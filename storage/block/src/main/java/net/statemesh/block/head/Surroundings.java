@@ -8,24 +8,26 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.copy.Call;
 import net.statemesh.block.copy.Reply;
 
-/** The world of a head. Whatever it is told comes in its own thread, and never from within the call that asked. */
+/**
+ * The clock, network and catalog of a primary. Callbacks run on the primary's thread, and never inside the call that
+ * registered them.
+ */
 public interface Surroundings {
     String node();
 
-    /** Monotonic; it goes on while the machine sleeps. */
+    /** Returns monotonic time, including system suspend. */
     long nowMillis();
 
-    /** To the volume's copy on a node. Calls arrive in order, or the connection breaks, or it is silent for ever. */
+    /** Connects to the replica on a node. Calls arrive in order until the connection breaks or hangs. */
     Connection connect(String node, Consumer<Reply> replies, Runnable broken);
 
-    /** Tells the volume as it is after the command, or that it is no more; or nothing, when the catalog does not answer. */
+    /** Submits a command. The callback receives the new state, or empty if the volume is deleted. It may never run. */
     void decide(Command command, Consumer<Optional<VolumeState>> outcome);
 
-    /** A way to a copy. */
     interface Connection {
         void send(Call call);
 
-        /** What was sent may still arrive; nothing more is told of it. */
+        /** Stops all callbacks. Calls already sent may still arrive. */
         void close();
     }
 }

@@ -13,13 +13,13 @@ import net.statemesh.block.store.CopyStore;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Compares copies by the digests of their extents and repairs those that differ, one at a time. It is how a new head settles the last writes of the old
- * one, how a copy catches up or is built, and how damage is mended. Content decides: there is no list of changes that could be wrong.
+ * Compares replicas by their extent digests and repairs the differences, one extent at a time. This settles a previous
+ * primary's last writes, rebuilds replicas and repairs damage, without a change log that could be wrong.
  */
 final class Sweep {
     private final Geometry geometry;
-    private final Turnstile turnstile;
-    private final List<Link> links;
+    private final RangeLock rangeLock;
+    private final List<ReplicaClient> links;
     private final List<Integer> views;
     private final int extents;
     private final int timesGivenUp;
@@ -29,16 +29,16 @@ final class Sweep {
     private int viewIndex;
     private int nextExtent;
 
-    /** @param ended told whether all are equal, and none has missed a write since the beginning */
+    /** The callback receives true if all replicas are equal and none was dropped meanwhile. */
     Sweep(
             Geometry geometry,
-            Turnstile turnstile,
-            List<Link> links,
+            RangeLock rangeLock,
+            List<ReplicaClient> links,
             List<Integer> views,
             int extents,
             Consumer<Boolean> ended) {
         this.geometry = geometry;
-        this.turnstile = turnstile;
+        this.rangeLock = rangeLock;
         this.links = links;
         this.views = views;
         this.extents = extents;
@@ -46,7 +46,7 @@ final class Sweep {
         timesGivenUp = timesGivenUp();
     }
 
-    /** It ends after the step under way. Another one finds equal what this one has repaired. */
+    /** Stops after the current step. Completed repairs remain. */
     void cancel() {
         isCancelled = true;
     }
@@ -79,7 +79,7 @@ final class Sweep {
                 view,
                 first,
                 count,
-                done -> Link.askAll(links, new Request.ListDigests(view, first, count), answers -> {
+                done -> ReplicaClient.askAll(links, new Request.ListDigests(view, first, count), answers -> {
                     boolean isAnswered = answers.stream().allMatch(Answer.Digests.class::isInstance);
                     if (isAnswered) {
                         IntStream.range(0, count)
@@ -106,7 +106,7 @@ final class Sweep {
             step.accept(this::proceed);
             return;
         }
-        turnstile.enter(
+        rangeLock.enter(
                 geometry.firstBlockOf(firstExtent),
                 geometry.firstBlockOf(count),
                 false,
@@ -117,6 +117,6 @@ final class Sweep {
     }
 
     private int timesGivenUp() {
-        return links.stream().mapToInt(Link::timesGivenUp).sum();
+        return links.stream().mapToInt(ReplicaClient::timesGivenUp).sum();
     }
 }

@@ -15,22 +15,30 @@ import net.statemesh.block.copy.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to become a volume's head. It gives way to a writer that lives, or two would take the volume from each other for ever. That is courtesy:
- * what keeps two from writing is the epoch.
+ * One attempt to become the primary of a volume.
+ *
+ * <p>It first probes all placed replicas. It gives up if a writer on another node holds a lease, unless it is forced,
+ * or if no in-sync replica responds. Otherwise it asks the catalog for the next epoch, and has won if the new term has
+ * its token.
+ *
+ * <p>Probing only keeps two nodes from taking the volume from each other forever. The epoch is what prevents two
+ * writers.
+ *
+ * <p>All methods and callbacks run on the primary's thread. The caller must call {@link #tick} regularly. The outcome
+ * is reported at most once.
  */
 public final class Takeover {
-    /** After the first answer, the other copies have so long. */
+    /** How long to wait for other replicas after an in-sync one responds. */
     private static final long GRACE_MILLIS = 150;
 
-    private static final long PATIENCE_MILLIS = 3_000;
+    private static final long PROBE_TIMEOUT_MILLIS = 3_000;
 
-    /** How it ended. */
     public sealed interface Outcome {}
 
-    /** A writer is a head with a user; suspects are nodes that are not waited for. */
+    /** A successful takeover. A writer serves a mount, and the primary does not wait for the suspect nodes. */
     public record Won(VolumeState volume, boolean isWriter, Set<String> suspects) implements Outcome {}
 
-    /** The reason completes "the volume …". */
+    /** A failed takeover. The reason completes "the volume …". */
     public record Lost(String why) implements Outcome {}
 
     private final Surroundings world;
@@ -38,18 +46,18 @@ public final class Takeover {
     private final Command.Acquire acquire;
     private final Consumer<Outcome> outcome;
     private final List<Surroundings.Connection> connections = new ArrayList<>();
-    private final Set<String> silent;
+    private final Set<String> unresponsive;
     private final boolean isForced;
     private long deadlineMillis;
     private boolean isProbing = true;
     private @Nullable Proposal proposal;
 
-    /** Token and attachment as in {@link VolumeState.Term}. */
+    /** See {@link VolumeState.Term} for the token and the attachment. */
     public Takeover(Surroundings world, VolumeState volume, long token, long attachment, Consumer<Outcome> outcome) {
         this(world, volume, token, attachment, false, outcome);
     }
 
-    /** @param isForced whether it fences a live writer instead of giving way to it */
+    /** With {@code isForced}, the takeover fences a live writer. */
     public Takeover(
             Surroundings world,
             VolumeState volume,
@@ -62,10 +70,10 @@ public final class Takeover {
         this.volume = volume;
         this.outcome = outcome;
         acquire = new Command.Acquire(volume.id(), volume.term().epoch(), world.node(), token, attachment);
-        silent = new HashSet<>(volume.copies().placed());
-        deadlineMillis = world.nowMillis() + PATIENCE_MILLIS;
+        unresponsive = new HashSet<>(volume.copies().placed());
+        deadlineMillis = world.nowMillis() + PROBE_TIMEOUT_MILLIS;
         for (String node : volume.copies().placed()) {
-            connections.add(world.connect(node, reply -> heard(node, reply.answer()), () -> {}));
+            connections.add(world.connect(node, reply -> onProbeResponse(node, reply.answer()), () -> {}));
             connections.getLast().send(Call.ofReader(new Request.Probe()));
         }
     }
@@ -78,44 +86,44 @@ public final class Takeover {
         }
     }
 
-    /** Nothing more is asked; an outcome that is on its way may still be told. */
+    /** Stops probing. A request already sent to the catalog may still deliver an outcome. */
     public void stopProbing() {
         isProbing = false;
         connections.forEach(Surroundings.Connection::close);
     }
 
-    private void heard(String node, Answer answer) {
+    private void onProbeResponse(String node, Answer answer) {
         if (!(answer instanceof Answer.Holder(String writer))) {
             return;
         }
-        silent.remove(node);
+        unresponsive.remove(node);
         if (!isForced && !writer.isEmpty() && !writer.equals(world.node())) {
             stopProbing();
             outcome.accept(new Lost("is in use on " + writer));
-        } else if (silent.isEmpty()) {
+        } else if (unresponsive.isEmpty()) {
             decide();
         } else if (hasWitness()) {
             deadlineMillis = Math.min(deadlineMillis, world.nowMillis() + GRACE_MILLIS);
         }
     }
 
-    /** Only a copy that is in step must have heard of a head that lives. */
+    /** Only in-sync replicas are certain to know of a live primary. */
     private boolean hasWitness() {
         VolumeState.Copies copies = volume.copies();
-        return !silent.containsAll(
+        return !unresponsive.containsAll(
                 copies.inStep().isEmpty() ? copies.placed() : copies.inStep().keySet());
     }
 
     private void decide() {
         stopProbing();
         if (!hasWitness()) {
-            outcome.accept(new Lost("has no complete replica that responds; these nodes are unreachable: "
-                    + String.join(", ", new TreeSet<>(silent))));
+            outcome.accept(new Lost("has no in-sync replica that responds; these nodes are unreachable: "
+                    + String.join(", ", new TreeSet<>(unresponsive))));
             return;
         }
-        // the last head has let its promises run out: no need to wait another second for the copy beside it
+        // The previous primary's leases have expired, so do not wait another second for its local replica.
         Set<String> suspects =
-                silent.contains(volume.term().head()) ? Set.of(volume.term().head()) : Set.of();
+                unresponsive.contains(volume.term().head()) ? Set.of(volume.term().head()) : Set.of();
         proposal = new Proposal(
                 world,
                 acquire,

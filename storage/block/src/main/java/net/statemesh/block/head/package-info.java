@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The one node that may write a volume: it sends each write to all copies, and keeps them equal. All of it runs in one thread. */
+/** The single-threaded primary of a volume, which replicates writes and keeps the replicas equal. A maintenance primary serves no mount. */
 @NullMarked
 package net.statemesh.block.head;
 

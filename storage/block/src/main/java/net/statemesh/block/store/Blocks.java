@@ -8,21 +8,21 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * Neighbouring blocks as copies hold them: ciphertext, and for each a seal of nonce, tag and checksum. A seal of zeros is a hole. Nobody changes the
- * arrays once they are handed on.
+ * Consecutive encrypted blocks, each with a seal of nonce, tag and checksum. A seal of zeros marks a hole. The arrays
+ * must not change once shared.
  *
- * @param data may be empty when all are holes
+ * @param data may be empty if all blocks are holes
  */
-@SuppressWarnings("ArrayRecordComponent") // a mebibyte that goes from socket to disk is not copied for safety
+@SuppressWarnings("ArrayRecordComponent") // copying a MiB per request is too expensive
 public record Blocks(byte[] seals, byte[] data) {
     public static final int SEAL_BYTES = 32;
     public static final int NONCE_BYTES = 12;
     public static final int TAG_BYTES = 16;
 
-    /** The {@link #digest} of nothing but holes. */
+    /** The {@link #digest} of an extent of holes. */
     public static final long EMPTY = 0;
 
-    /** In place of the digest of an extent that cannot be trusted. */
+    /** The digest of a damaged extent. */
     public static final long DAMAGED = -1;
 
     private static final int CHECKSUM_AT = NONCE_BYTES + TAG_BYTES;
@@ -33,7 +33,7 @@ public record Blocks(byte[] seals, byte[] data) {
         return new Blocks(new byte[count * SEAL_BYTES], new byte[0]);
     }
 
-    /** Concatenates neighbouring parts, all of which have their data. */
+    /** Concatenates consecutive parts, which must all have their data. */
     public static Blocks join(List<Blocks> parts) {
         return parts.size() == 1
                 ? parts.getFirst()
@@ -61,7 +61,7 @@ public record Blocks(byte[] seals, byte[] data) {
         return Arrays.equals(seals, from, from + SEAL_BYTES, others, from, from + SEAL_BYTES);
     }
 
-    /** Completes a seal. With the checksum, copies find damage although they have no key. */
+    /** Completes a seal. The checksum lets replicas detect damage without the key. */
     public void setChecksum(int index) {
         ByteBuffer.wrap(seals).putInt(index * SEAL_BYTES + CHECKSUM_AT, checksum(index));
     }
@@ -85,8 +85,8 @@ public record Blocks(byte[] seals, byte[] data) {
     }
 
     /**
-     * Stands for the content of an extent: every write has a tag of its own, so equal digests mean equal blocks. Tags look random to whoever has no
-     * key, so that a weighted sum of half of each is enough.
+     * Returns the digest of an extent. Every write has its own pseudorandom tag, so a weighted sum of half of each tag
+     * identifies the content.
      */
     public static long digest(byte[] seals) {
         ByteBuffer all = ByteBuffer.wrap(seals);

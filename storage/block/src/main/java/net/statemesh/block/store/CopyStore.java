@@ -13,15 +13,24 @@ import java.util.stream.Stream;
 import net.statemesh.block.store.ExtentMaps.Extent;
 
 /**
- * Stores one replica of a volume. A view is the live volume or a snapshot. Views share the slots of equal extents, and snapshots borrow the unchanged
- * blocks of other extents ({@link SparseSlots}). Small writes go through the journal, and a whole extent is written once, to a new slot. Changes are
- * durable after {@link #commit}. This class is not thread-safe.
+ * Stores one replica of a volume. A view is the live volume or a snapshot, and maps each extent to a digest and a slot
+ * in the data file.
+ *
+ * <p>Views share the slots of equal extents. Before the live volume overwrites shared blocks, it saves them for the
+ * snapshots, which borrow the unchanged blocks ({@link SparseSlots}).
+ *
+ * <p>Small writes go through the journal, in the same record as their seals and digest. A whole extent is written once,
+ * to a new slot. Changes are durable after {@link #commit}. Reads verify the checksums and mark a failing extent as
+ * damaged.
+ *
+ * <p>This class is not thread-safe. After a {@link DiskException}, the caller must open a new instance, which replays
+ * the journal.
  */
 public final class CopyStore {
-    /** The view that is written; snapshots count from 1. */
+    /** The live view. Snapshot ids start at 1. */
     public static final int LIVE = 0;
 
-    /** What a label holds, and a slot's count of users. */
+    /** Limited by the label's size and a slot's reference count. */
     public static final int MAX_SNAPSHOTS = 100;
 
     private static final int MAX_UNCOMMITTED_BYTES = 1 << 20;
@@ -36,7 +45,7 @@ public final class CopyStore {
     private Label label;
     private int liveExtents;
 
-    /** Opens what the disk holds, or begins an empty copy. */
+    /** Opens the replica on the disk, or starts an empty one. */
     public CopyStore(Disk disk, Geometry geometry, LongSupplier random) {
         Label.requireVersion(disk);
         this.geometry = geometry;
@@ -46,7 +55,7 @@ public final class CopyStore {
         locations = new Locations(disk, geometry, journal);
         sparse = new SparseSlots(geometry, slots, files, locations);
         label = Label.read(disk).orElseGet(() -> {
-            disk.delete(Disk.FIRST_MAP + LIVE); // of a copy that was half removed
+            disk.delete(Disk.FIRST_MAP + LIVE); // left over from an interrupted removal
             return new Label(Label.FIRST_VERSION, random.getAsLong(), 0, List.of());
         });
         maps.forEachSlot(LIVE, slot -> {
@@ -89,7 +98,7 @@ public final class CopyStore {
         return Stream.concat(Stream.of(LIVE), label.snapshots().stream()).toList();
     }
 
-    /** Within one extent; empty when that is damaged, which its digest says from then on. */
+    /** Reads within one extent. Returns empty if it is damaged. */
     public Optional<Blocks> read(int view, long firstBlock, int count) {
         int extent = geometry.extentOf(firstBlock);
         Extent entry = maps.get(view, extent);
@@ -111,7 +120,7 @@ public final class CopyStore {
         return intact;
     }
 
-    /** Within one extent. Only a whole one mends damage. */
+    /** Writes within one extent. Only a whole extent repairs damage. */
     public void write(int view, long firstBlock, Blocks blocks) {
         int extent = geometry.extentOf(firstBlock);
         Extent old = maps.get(view, extent);
@@ -218,7 +227,7 @@ public final class CopyStore {
         }
     }
 
-    /** Makes holes, in any number of extents. */
+    /** Turns a range into holes. It may span several extents. */
     public void erase(long firstBlock, int count) {
         long end = firstBlock + count;
         for (long block = firstBlock; block < end; block += geometry.blocksLeftInExtent(block)) {
@@ -228,7 +237,10 @@ public final class CopyStore {
         }
     }
 
-    /** Gives a view the content with this digest, if that needs no data from elsewhere: another view has it, or it is none. */
+    /**
+     * Gives an extent the content with this digest without a transfer. Returns false if that needs data which no view
+     * has.
+     */
     public boolean adopt(int view, int extent, long digest) {
         if (digest == Blocks.DAMAGED) {
             markDamaged(view, extent);
@@ -269,7 +281,7 @@ public final class CopyStore {
         return read(view, geometry.firstBlockOf(extent), geometry.extentBlocks());
     }
 
-    /** Reads an extent in all views, so that damage shows in its digests; how many slots that were. */
+    /** Verifies an extent in all views, and returns the number of intact slots. */
     public int verify(int extent) {
         Set<Extent> sound = new HashSet<>();
         for (int view : views()) {
@@ -281,7 +293,7 @@ public final class CopyStore {
         return sound.size();
     }
 
-    /** Empty ones at the end may be left out. */
+    /** Returns the digests, possibly without trailing empty extents. */
     public long[] digests(int view, int firstExtent, int count) {
         commit();
         return maps.committed(view, firstExtent, Math.clamp(maps.end(view) - (long) firstExtent, 0, count)).stream()
@@ -289,7 +301,7 @@ public final class CopyStore {
                 .toArray();
     }
 
-    /** Lets this snapshot be what the volume is now, whatever it was before. */
+    /** Takes a snapshot, replacing any with this id. */
     public void cut(int snapshot) {
         remove(snapshot);
         maps.copy(LIVE, snapshot);
@@ -297,12 +309,12 @@ public final class CopyStore {
         add(snapshot);
     }
 
-    /** Removes all other snapshots; those that are missing begin empty. */
+    /** Removes all other snapshots, and creates missing ones empty. */
     public void keep(List<Integer> snapshots) {
         label.snapshots().stream().filter(each -> !snapshots.contains(each)).forEach(this::remove);
         for (int snapshot : snapshots) {
             if (!has(snapshot)) {
-                maps.delete(snapshot); // a cut that did not end may have left it
+                maps.delete(snapshot); // left over from an interrupted snapshot
                 add(snapshot);
             }
         }
@@ -336,7 +348,7 @@ public final class CopyStore {
         commit(() -> {});
     }
 
-    /** Tells as soon as the changes last: whoever waits for that need not wait for the rest of the work. */
+    /** Commits, and runs the callback as soon as the changes are durable. */
     public void commit(Runnable last) {
         files.beforeCommit();
         journal.commit(last);

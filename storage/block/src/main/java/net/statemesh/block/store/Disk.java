@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.block.store;
 
-/** The files of one copy, by number. Each method may throw {@link DiskException}. What was not synced may be lost or torn by a power cut. */
+/**
+ * The numbered files of one replica. Any method may throw {@link DiskException}. A power failure may lose or tear
+ * unsynced writes.
+ */
 public interface Disk {
-    /** Negative, because format 1 gave all other numbers away. */
+    /** Negative, because format 1 uses all other numbers. */
     int LOCATIONS = -1;
 
     int JOURNAL = 0;
@@ -11,10 +14,10 @@ public interface Disk {
     int DATA = 2;
     int SEALS = 3;
 
-    /** The map of view n is this plus n. */
+    /** The map of view n is file {@code FIRST_MAP + n}. */
     int FIRST_MAP = 4;
 
-    /** What was never written is zeros. */
+    /** Returns zeros for unwritten ranges. */
     byte[] read(int file, long offset, int length);
 
     void write(int file, long offset, byte[] bytes, int from, int length);
@@ -27,9 +30,9 @@ public interface Disk {
 
     long length(int file);
 
-    /** Gives room back where the file system can; the content there is undefined from then on. */
+    /** Frees disk space if possible. The range's content becomes undefined. */
     void discard(int file, long offset, int length);
 
-    /** Lasts at once. */
+    /** Deletes a file durably. */
     void delete(int file);
 }

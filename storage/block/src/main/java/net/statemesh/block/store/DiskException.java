@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.block.store;
 
-/** A disk is full or broken, or holds something else. Nothing that was known of it in memory may be used afterwards. */
+/** Reports a full, failing or unreadable disk. All state cached from it must be discarded. */
 public final class DiskException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

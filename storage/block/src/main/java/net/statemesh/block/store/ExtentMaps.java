@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/** For each view and extent: in which slot it lies, and its digest. They stay in their files, so that a large volume costs no heap. */
+/** Maps each view's extents to their slots and digests. The maps stay on disk, so large volumes need no heap. */
 final class ExtentMaps {
     private static final int ENTRY_BYTES = 16;
     private static final int PAGE_ENTRIES = 4096;
 
-    /** @param slot from 1; 0 for none */
+    /** A map entry. Slot 0 means none. */
     record Extent(int slot, long digest) {
         static final Extent ABSENT = new Extent(0, Blocks.EMPTY);
 
@@ -88,7 +88,7 @@ final class ExtentMaps {
         }
     }
 
-    /** Past the journal: the new view must not be in the label yet. */
+    /** Bypasses the journal, so the new view must not be in the label yet. */
     void copy(int from, int to) {
         int end = end(from);
         for (int first = 0; first < end; first += PAGE_ENTRIES) {

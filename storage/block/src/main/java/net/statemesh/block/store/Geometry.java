@@ -2,11 +2,11 @@
 package net.statemesh.block.store;
 
 /**
- * The sizes that a volume is cut into. Simulations take small ones.
+ * The units of a volume. Simulations use small ones.
  *
- * @param blockBytes what is sealed, and written as a whole or not at all
- * @param extentBlocks what is given room, shared with snapshots, compared and rebuilt
- * @param journalBytes after so much the journal begins anew
+ * @param blockBytes the unit of encryption and atomic writes
+ * @param extentBlocks the unit of allocation, comparison and repair
+ * @param journalBytes the journal size that triggers a checkpoint
  */
 public record Geometry(int blockBytes, int extentBlocks, int journalBytes) {
     public static final Geometry STANDARD = new Geometry(4096, 256, 32 << 20);
@@ -27,7 +27,7 @@ public record Geometry(int blockBytes, int extentBlocks, int journalBytes) {
         return Math.toIntExact(Math.ceilDiv(bytes, extentBytes()));
     }
 
-    /** From this block on, itself included. */
+    /** The count includes {@code block}. */
     public int blocksLeftInExtent(long block) {
         return extentBlocks - (int) (block % extentBlocks);
     }

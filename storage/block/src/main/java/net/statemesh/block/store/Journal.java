@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * A redo log: changes to several files last together, with one sync. Its first block names the generation; each record after it begins a block, and is
- * generation, length, checksum and changes (file, offset, length, bytes).
+ * A redo log that commits changes to several files atomically with one sync. The first block holds the generation. Each
+ * record is block-aligned, and holds the generation, length, checksum and changes (file, offset, length, bytes).
  */
 final class Journal {
     private static final int HEADER_BYTES = Long.BYTES + 2 * Integer.BYTES;
@@ -25,14 +25,13 @@ final class Journal {
     private long generation;
     private long end;
 
-    /** Redoes what was committed. */
+    /** Replays the committed records. */
     Journal(Disk disk, Geometry geometry, LongSupplier random) {
         this.disk = disk;
         this.geometry = geometry;
         this.random = random;
         generation = ByteBuffer.wrap(disk.read(Disk.JOURNAL, 0, Long.BYTES)).getLong();
-        // after a failed sync the kernel shows pages that it will never write: only what is written again can be relied
-        // on
+        // After a failed sync, the kernel caches pages that it will never write, so rewrite the records.
         forEachRecord((offset, bytes) -> disk.write(Disk.JOURNAL, offset, bytes));
         disk.sync(Disk.JOURNAL);
         forEachRecord((_, bytes) -> apply(bytes, bytes.length));
@@ -57,7 +56,7 @@ final class Journal {
         }
     }
 
-    /** The file shows it after {@link #commit}. */
+    /** The change reaches the file on {@link #commit}. */
     void add(int file, long offset, byte[] bytes) {
         add(file, offset, bytes, 0, bytes.length);
     }
@@ -75,10 +74,10 @@ final class Journal {
         return record.position() - HEADER_BYTES;
     }
 
-    /** @param lasts told as soon as it does, before the files show it */
-    void commit(Runnable lasts) {
+    /** Runs {@code onDurable} after the sync, before the files are updated. */
+    void commit(Runnable onDurable) {
         if (uncommittedBytes() == 0) {
-            lasts.run();
+            onDurable.run();
             return;
         }
         int length = record.position();
@@ -86,7 +85,7 @@ final class Journal {
         disk.write(Disk.JOURNAL, end, record.array(), 0, padded(length));
         disk.sync(Disk.JOURNAL);
         end += padded(length);
-        lasts.run();
+        onDurable.run();
         apply(record.array(), length);
     }
 
@@ -94,11 +93,11 @@ final class Journal {
         return end >= geometry.journalBytes();
     }
 
-    /** Lets the files themselves hold all that was committed: none of it is ever redone. */
+    /** Syncs the files and starts a new generation, which invalidates all records. */
     void checkpoint() {
         unsynced.forEach(disk::sync);
         unsynced.clear();
-        generation = random.getAsLong(); // a header that is torn matches no record either
+        generation = random.getAsLong(); // a torn header matches no record either
         disk.write(
                 Disk.JOURNAL,
                 0,
@@ -123,7 +122,7 @@ final class Journal {
         return Math.ceilDiv(length, geometry.blockBytes()) * geometry.blockBytes();
     }
 
-    /** With the generation, so that a new header before an old body is no record. */
+    /** Includes the generation, so that an old body under a new header is invalid. */
     private int checksum(byte[] bytes, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, HEADER_BYTES, length - HEADER_BYTES);

@@ -8,11 +8,11 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * What a copy says of itself.
+ * The metadata of a replica.
  *
- * @param version the format of the replica's files
- * @param identity drawn when it was made: a copy whose disk was emptied is another one
- * @param epoch the highest that it has seen
+ * @param version the format of its files
+ * @param identity random, so that a replica whose disk was erased counts as a new one
+ * @param epoch the highest epoch seen
  */
 record Label(int version, long identity, long epoch, List<Integer> snapshots) {
     static final int FIRST_VERSION = 1;
@@ -24,7 +24,7 @@ record Label(int version, long identity, long epoch, List<Integer> snapshots) {
     private static final int BYTES = 512;
     private static final int CHECKSUM_AT = BYTES - Integer.BYTES;
 
-    /** Before the journal is touched, which another version may write otherwise. */
+    /** Must run before the journal is opened, because its format may differ. */
     static void requireVersion(Disk disk) {
         ByteBuffer in = ByteBuffer.wrap(disk.read(Disk.LABEL, 0, Long.BYTES));
         int version = in.getInt() == MAGIC ? in.getInt() : FIRST_VERSION;
@@ -40,7 +40,7 @@ record Label(int version, long identity, long epoch, List<Integer> snapshots) {
         }
         ByteBuffer in = ByteBuffer.wrap(disk.read(Disk.LABEL, 0, BYTES));
         if (in.getInt(CHECKSUM_AT) != checksum(in.array())) {
-            throw new DiskException("its label is damaged: remove the copy's folder on that node, and it is rebuilt");
+            throw new DiskException("its label is damaged: remove the replica's folder on that node to rebuild it");
         }
         int version = in.position(Integer.BYTES).getInt();
         long identity = in.getLong();

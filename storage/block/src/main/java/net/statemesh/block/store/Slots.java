@@ -64,7 +64,7 @@ final class Slots {
         giveUp(slot, users, replaced);
     }
 
-    /** Its disk space goes back to the file system. */
+    /** Releases the slot and returns its disk space to the file system. */
     void empty(int slot) {
         giveUp(slot, users, emptied);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** One copy of a volume in files: its journal, its extents, its snapshots. docs/formats.md has the layout. */
+/** The on-disk storage of one replica. docs/formats.md describes the layout. */
 @NullMarked
 package net.statemesh.block.store;
 

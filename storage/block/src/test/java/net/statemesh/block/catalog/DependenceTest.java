@@ -53,7 +53,7 @@ class DependenceTest {
         "ab, abc, a, -, need another node",
         "abc, bcd, ab, -, need another node",
         "abc, bcd, a, c, need another node",
-        "cd, abc, a, b, needs most of"
+        "cd, abc, a, b, needs a majority of"
     })
     void otherwiseItIsToldWhyNot(String copies, String voters, String leaving, String away, String why) {
         assertThat(of(copies, voters, leaving, away).on("a").orElseThrow()).contains(why);

@@ -10,32 +10,32 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.VolumeState;
-import net.statemesh.block.head.Link.Role;
+import net.statemesh.block.head.ReplicaClient.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which copies a head counts. Always all that the catalog may count: a copy is in step here before it is proposed, and until the catalog has taken it
- * out. So whichever copy the next head seals, it stops this one.
+ * Tracks the replicas of a primary. Its in-sync set always includes the catalog's: a replica is added before the
+ * catalog's update, and removed after it. A new primary therefore stops this one by fencing any in-sync replica.
  */
-final class Members {
-    /** Nothing is acknowledged on fewer disks. */
+final class ReplicaMembership {
+    /** The minimum number of disks for an acknowledged write. */
     static final int LEAST = 2;
 
-    private final Link.Context context;
-    private final Map<String, Link> links = new TreeMap<>();
+    private final ReplicaClient.Context context;
+    private final Map<String, ReplicaClient> links = new TreeMap<>();
     private final Set<Integer> cut = new TreeSet<>();
     private VolumeState volume;
     private @Nullable Proposal proposal;
     private long change;
-    private boolean hasNews;
+    private boolean hasUnreportedChanges;
     private boolean isFilled;
     private boolean isScrubbed;
 
-    Members(Link.Context context, Takeover.Won won) {
+    ReplicaMembership(ReplicaClient.Context context, Takeover.Won won) {
         this.context = context;
         volume = won.volume();
         volume.copies().inStep().forEach((node, identity) -> link(node).become(Role.IN_STEP, identity));
-        won.suspects().forEach(node -> link(node).excuse(-Link.SILENCE_MILLIS));
+        won.suspects().forEach(node -> link(node).excuse(-ReplicaClient.SILENCE_MILLIS));
     }
 
     VolumeState volume() {
@@ -51,34 +51,34 @@ final class Members {
         }
     }
 
-    List<Link> all() {
+    List<ReplicaClient> all() {
         return List.copyOf(links.values());
     }
 
-    List<Link> in(Role role) {
+    List<ReplicaClient> in(Role role) {
         return those(link -> link.role() == role);
     }
 
-    /** Those that get every write. */
-    List<Link> written() {
+    /** Returns the replicas that receive writes: those in sync and those joining. */
+    List<ReplicaClient> written() {
         return those(link -> link.role() != Role.OUT);
     }
 
-    private List<Link> those(Predicate<Link> wanted) {
-        List<Link> found = new ArrayList<>(links.values());
+    private List<ReplicaClient> those(Predicate<ReplicaClient> wanted) {
+        List<ReplicaClient> found = new ArrayList<>(links.values());
         found.removeIf(wanted.negate());
         return found;
     }
 
-    /** Whether no other head can have acknowledged anything yet. */
+    /** Returns whether all in-sync replicas grant a lease, which excludes a newer primary. */
     boolean holdLease() {
         return those(link -> link.role() == Role.IN_STEP && !link.holdsLease()).isEmpty();
     }
 
-    /** The copy has all that the others have. */
-    void admit(Link link) {
+    /** Marks the replica as in sync. */
+    void admit(ReplicaClient link) {
         link.become(Role.IN_STEP, link.identity());
-        hasNews = true;
+        hasUnreportedChanges = true;
     }
 
     boolean haveCut(VolumeState.Snapshot snapshot) {
@@ -87,30 +87,30 @@ final class Members {
 
     void noteCut(int snapshot) {
         cut.add(snapshot);
-        hasNews = true;
+        hasUnreportedChanges = true;
     }
 
     void noteFilled() {
-        hasNews |= !isFilled;
+        hasUnreportedChanges |= !isFilled;
         isFilled = true;
     }
 
     void noteScrubbed() {
         isScrubbed = true;
-        hasNews = true;
+        hasUnreportedChanges = true;
     }
 
     void tick() {
         volume.copies().placed().stream().filter(this::isWanted).forEach(this::link);
-        all().forEach(Link::tick);
+        all().forEach(ReplicaClient::tick);
         if (proposal != null) {
             proposal.tick();
         }
     }
 
-    /** Lets copies join and go. */
+    /** Lets healthy replicas join, drops failing or unwanted ones, and reports changes to the catalog. */
     void review() {
-        for (Link link : all()) {
+        for (ReplicaClient link : all()) {
             if (link.role() != Role.IN_STEP && !isWanted(link.node)) {
                 links.remove(link.node);
                 link.giveUp();
@@ -121,10 +121,10 @@ final class Members {
             }
         }
         if (in(Role.IN_STEP).isEmpty() && written().size() >= LEAST) {
-            written().forEach(this::admit); // a new volume: all copies are empty
+            written().forEach(this::admit); // The volume is new, so all replicas are empty.
         }
-        List<Link> dropped = proposal == null ? toDrop() : List.of();
-        if (proposal == null && (hasNews || !dropped.isEmpty())) {
+        List<ReplicaClient> dropped = proposal == null ? toDrop() : List.of();
+        if (proposal == null && (hasUnreportedChanges || !dropped.isEmpty())) {
             propose(dropped);
         }
     }
@@ -143,27 +143,27 @@ final class Members {
                 >= copies.wanted();
     }
 
-    /** Where writes could not go on anyway, a silent copy stays in step: it may be the one that survives. */
-    private List<Link> toDrop() {
-        List<Link> inStep = in(Role.IN_STEP);
-        if (inStep.stream().noneMatch(Link::isSound)) {
+    /** If writes cannot continue anyway, an unresponsive replica stays in sync: it may be the only survivor. */
+    private List<ReplicaClient> toDrop() {
+        List<ReplicaClient> inStep = in(Role.IN_STEP);
+        if (inStep.stream().noneMatch(ReplicaClient::isSound)) {
             return List.of();
         }
-        boolean canGoOn = written().stream().filter(Link::isSound).count() >= LEAST;
+        boolean canGoOn = written().stream().filter(ReplicaClient::isSound).count() >= LEAST;
         return inStep.stream()
                 .filter(link -> link.isStranger() || (canGoOn && !link.trouble().isEmpty()) || !isWanted(link.node))
                 .toList();
     }
 
-    private void propose(List<Link> dropped) {
-        List<Link> counted = in(Role.IN_STEP);
+    private void propose(List<ReplicaClient> dropped) {
+        List<ReplicaClient> counted = in(Role.IN_STEP);
         Map<String, Long> staying = new TreeMap<>();
         counted.stream()
                 .filter(link -> !dropped.contains(link))
                 .forEach(link -> staying.put(link.node, link.identity()));
         Command update = new Command.Update(
                 volume.id(), context.epoch(), ++change, staying, List.copyOf(cut), isFilled, isScrubbed);
-        hasNews = false;
+        hasUnreportedChanges = false;
         isScrubbed = false;
         proposal = new Proposal(
                 context.world(),
@@ -172,16 +172,16 @@ final class Members {
                         .ifPresentOrElse(now -> decided(now, counted), context.fenced()));
     }
 
-    private void decided(VolumeState state, List<Link> counted) {
+    private void decided(VolumeState state, List<ReplicaClient> counted) {
         learn(state);
         counted.stream()
                 .filter(link -> !state.copies().inStep().containsKey(link.node))
-                .forEach(Link::giveUp);
+                .forEach(ReplicaClient::giveUp);
         proposal = null;
         context.changed().run();
     }
 
-    private Link link(String node) {
-        return links.computeIfAbsent(node, _ -> new Link(context, node));
+    private ReplicaClient link(String node) {
+        return links.computeIfAbsent(node, _ -> new ReplicaClient(context, node));
     }
 }

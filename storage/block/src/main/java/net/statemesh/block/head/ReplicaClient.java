@@ -16,12 +16,12 @@ import net.statemesh.block.copy.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A head's way to one copy. What is asked is asked again over new connections until the copy answers, or until the head gives the copy up. No two
- * requests that are under way touch the same block, so their order does not matter.
+ * The primary's client for one replica. It resends requests over new connections until the replica responds or is
+ * dropped. Requests in flight never conflict, so their order does not matter.
  */
-final class Link {
-    /** The answer to all that was under way when the copy was given up. */
-    static final Answer GIVEN_UP = new Answer.Failed("it was given up");
+final class ReplicaClient {
+    /** The response to all requests to a dropped replica. */
+    static final Answer GIVEN_UP = new Answer.Failed("it was dropped");
 
     static final long SILENCE_MILLIS = 1_000;
 
@@ -31,22 +31,20 @@ final class Link {
     private static final long RECONNECT_MILLIS = 200;
     private static final long AFTER_FAILURE_MILLIS = 2_000;
 
-    /** Shorter than the promise: the two clocks may differ in rate. */
+    /** Shorter than the replica's lease, to allow for clock drift. */
     private static final long LEASE_MILLIS = Copy.PROMISE_MILLIS * 9 / 10;
 
     private static final long PING_ID = -1;
     private static final long OPEN_ID = -2;
 
-    /** What the copy is to the head. */
     enum Role {
         OUT,
-        /** Gets every write, but has not got all earlier ones. */
+        /** Receives new writes, but may lack earlier ones. */
         JOINING,
-        /** The catalog may count it: nothing is acknowledged without it. */
+        /** In sync: no write is acknowledged without it. */
         IN_STEP
     }
 
-    /** What all links of a head share. */
     record Context(
             Surroundings world,
             long epoch,
@@ -72,23 +70,23 @@ final class Link {
     private boolean isStranger;
     private String failure = "";
     private long connectAtMillis;
-    private long heardAtMillis;
+    private long lastReplyAtMillis;
     private long pingedAtMillis;
     private long progressAtMillis;
     private long leaseEndMillis;
 
-    Link(Context context, String node) {
+    ReplicaClient(Context context, String node) {
         this.context = context;
         this.node = node;
         connectAtMillis = now();
-        heardAtMillis = connectAtMillis;
+        lastReplyAtMillis = connectAtMillis;
         pingedAtMillis = connectAtMillis;
         progressAtMillis = connectAtMillis;
         leaseEndMillis = connectAtMillis;
     }
 
-    /** Asks all of them; the answers are in their order. */
-    static void askAll(List<Link> links, Request request, Consumer<List<Answer>> answered) {
+    /** Collects the responses in the order of {@code links}. */
+    static void askAll(List<ReplicaClient> links, Request request, Consumer<List<Answer>> answered) {
         Answer[] answers = new Answer[links.size()];
         for (int i = 0; i < answers.length; i++) {
             int index = i;
@@ -119,7 +117,7 @@ final class Link {
         return role;
     }
 
-    /** From now on only the copy with this identity will do. */
+    /** Sets the role and the identity that the replica must have. */
     void become(Role newRole, long expected) {
         role = newRole;
         identity = expected;
@@ -133,7 +131,7 @@ final class Link {
         return timesGivenUp;
     }
 
-    /** Whether another copy answers in its place: its disk was emptied. */
+    /** Returns whether the replica's identity changed because its disk was erased. */
     boolean isStranger() {
         return isStranger;
     }
@@ -146,12 +144,12 @@ final class Link {
         return now() < leaseEndMillis;
     }
 
-    /** Why the head should go on without it; empty when it should not. */
+    /** Returns why the replica should be dropped, or an empty string. */
     String trouble() {
         if (!failure.isEmpty()) {
             return failure;
         }
-        if (now() - heardAtMillis >= SILENCE_MILLIS) {
+        if (now() - lastReplyAtMillis >= SILENCE_MILLIS) {
             return "it does not respond";
         }
         if (now() - progressAtMillis < STUCK_MILLIS) {
@@ -160,19 +158,19 @@ final class Link {
         return !isOpen ? "it is not ready" : pending.isEmpty() ? "" : "its disk does not respond";
     }
 
-    /** Counts so much silence less against the copy, or more. */
+    /** Postpones the timeouts, or advances them if {@code millis} is negative. */
     void excuse(long millis) {
-        heardAtMillis = Math.min(now(), heardAtMillis + millis);
+        lastReplyAtMillis = Math.min(now(), lastReplyAtMillis + millis);
         progressAtMillis = Math.min(now(), progressAtMillis + millis);
     }
 
     void tick() {
-        if (connection != null && now() - Math.max(heardAtMillis, connectAtMillis) >= DEAD_CONNECTION_MILLIS) {
+        if (connection != null && now() - Math.max(lastReplyAtMillis, connectAtMillis) >= DEAD_CONNECTION_MILLIS) {
             disconnect(0);
         }
         if (connection == null && now() >= connectAtMillis) {
             session = context.sessions.getAsLong();
-            connection = context.world.connect(node, this::heard, () -> disconnect(RECONNECT_MILLIS));
+            connection = context.world.connect(node, this::onReply, () -> disconnect(RECONNECT_MILLIS));
             isOpenDue = true;
         }
         if (isOpenDue) {
@@ -184,7 +182,7 @@ final class Link {
         }
     }
 
-    /** The catalog does not count it, or never did. It has to join anew. */
+    /** Drops the replica, which must then rejoin. The catalog must not list it as in sync. */
     void giveUp() {
         role = Role.OUT;
         timesGivenUp++;
@@ -194,15 +192,15 @@ final class Link {
         unanswered.forEach(each -> each.answered.accept(GIVEN_UP));
     }
 
-    /** For good; nothing is answered any more. */
+    /** Closes permanently. Pending requests never complete. */
     void close() {
         send(PING_ID, new Request.Release());
         disconnect(0);
         pending.clear();
     }
 
-    private void heard(Reply reply) {
-        heardAtMillis = now();
+    private void onReply(Reply reply) {
+        lastReplyAtMillis = now();
         switch (reply.answer()) {
             case Plain.FENCED -> context.fenced.run();
             case Plain.WAIT -> isOpenDue |= reply.id() == OPEN_ID;
@@ -210,7 +208,7 @@ final class Link {
             case Answer.Opened(long found) -> opened(found);
             case Answer.Promised(long sentAt) -> {
                 if (isOpen) {
-                    leaseEndMillis = Math.min(sentAt, heardAtMillis) + LEASE_MILLIS;
+                    leaseEndMillis = Math.min(sentAt, lastReplyAtMillis) + LEASE_MILLIS;
                     context.changed.run();
                 }
             }
@@ -221,7 +219,7 @@ final class Link {
     private void answered(Reply reply) {
         Pending asked = pending.remove(reply.id());
         if (asked != null) {
-            progressAtMillis = heardAtMillis;
+            progressAtMillis = lastReplyAtMillis;
             if (reply.answer() == Plain.DONE || pending.isEmpty()) {
                 failure = "";
             }
@@ -232,7 +230,7 @@ final class Link {
     private void opened(long found) {
         isStranger = role != Role.OUT && found != identity;
         if (isStranger) {
-            fail("its disk was emptied");
+            fail("its disk was erased");
             return;
         }
         identity = found;

@@ -7,18 +7,18 @@ import java.util.stream.Stream;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Request;
-import net.statemesh.block.head.Link.Role;
+import net.statemesh.block.head.ReplicaClient.Role;
 import net.statemesh.block.store.CopyStore;
 import net.statemesh.block.store.Geometry;
 import org.jspecify.annotations.Nullable;
 
-/** What a head does beside reading and writing, one thing at a time, the most urgent first: settle, cut snapshots, rebuild, scrub. */
-final class Upkeep {
+/** Runs a primary's background tasks one at a time, in this priority: settle, take snapshots, rebuild, scrub. */
+final class Maintenance {
     private static final int NOT_SCRUBBING = -1;
 
     private final Geometry geometry;
-    private final Members members;
-    private final Turnstile turnstile;
+    private final ReplicaMembership members;
+    private final RangeLock rangeLock;
     private final Runnable changed;
     private @Nullable Sweep rebuild;
     private List<Integer> keptSnapshots = List.of();
@@ -27,14 +27,17 @@ final class Upkeep {
     private boolean wantsSweep = true;
     private int scrubbedExtents = NOT_SCRUBBING;
 
-    Upkeep(Geometry geometry, Members members, Turnstile turnstile, Runnable changed) {
+    Maintenance(Geometry geometry, ReplicaMembership members, RangeLock rangeLock, Runnable changed) {
         this.geometry = geometry;
         this.members = members;
-        this.turnstile = turnstile;
+        this.rangeLock = rangeLock;
         this.changed = changed;
     }
 
-    /** Whether what the last head left unfinished is on all copies or on none. Before that, a read could show what is gone later. */
+    /**
+     * Returns whether the previous primary's unfinished writes are on all in-sync replicas or on none. An earlier read
+     * could return data that later disappears.
+     */
     boolean isSettled() {
         return isSettled;
     }
@@ -55,7 +58,7 @@ final class Upkeep {
         scrubbedExtents = Math.max(0, scrubbedExtents);
     }
 
-    /** A scrub takes a step for each tick, which leaves the disks to their users. */
+    /** Scrubs one step per tick, to limit the disk load. */
     void tick() {
         if (!isBusy && isSettled && scrubbedExtents != NOT_SCRUBBING) {
             scrubSome();
@@ -88,26 +91,27 @@ final class Upkeep {
                 || !members.volume().snapshots().ids().equals(keptSnapshots);
     }
 
+    /** Makes the live view equal on all in-sync replicas, whose last writes may differ after a failover. */
     private void settle() {
         isBusy = true;
-        new Sweep(geometry, turnstile, members.in(Role.IN_STEP), List.of(CopyStore.LIVE), extents(), equal -> {
+        new Sweep(geometry, rangeLock, members.in(Role.IN_STEP), List.of(CopyStore.LIVE), extents(), equal -> {
                     isSettled = equal;
                     ended();
                 })
                 .proceed(true);
     }
 
-    /** Those that are no more go first: a copy has room for only so many. */
+    /** Removes deleted snapshots first, because a replica holds a limited number. */
     private void cut(int snapshot) {
         isBusy = true;
-        Link.askAll(
+        ReplicaClient.askAll(
                 members.in(Role.IN_STEP),
                 new Request.Keep(cutSnapshots()),
-                _ -> turnstile.enter(
+                _ -> rangeLock.enter(
                         0,
                         Long.MAX_VALUE,
                         false,
-                        leave -> Link.askAll(members.in(Role.IN_STEP), new Request.Cut(snapshot), _ -> {
+                        leave -> ReplicaClient.askAll(members.in(Role.IN_STEP), new Request.Cut(snapshot), _ -> {
                             members.noteCut(snapshot);
                             leave.run();
                             ended();
@@ -125,10 +129,10 @@ final class Upkeep {
         isBusy = true;
         wantsSweep = false;
         keptSnapshots = members.volume().snapshots().ids();
-        List<Link> joining = members.in(Role.JOINING);
+        List<ReplicaClient> joining = members.in(Role.JOINING);
         List<Integer> views = Stream.concat(Stream.of(CopyStore.LIVE), cutSnapshots().stream())
                 .toList();
-        Sweep sweep = new Sweep(geometry, turnstile, members.written(), views, extents(), equal -> {
+        Sweep sweep = new Sweep(geometry, rangeLock, members.written(), views, extents(), equal -> {
             rebuild = null;
             wantsSweep |= !equal;
             if (equal) {
@@ -138,7 +142,7 @@ final class Upkeep {
             ended();
         });
         rebuild = sweep;
-        Link.askAll(members.written(), new Request.Keep(cutSnapshots()), _ -> sweep.proceed(true));
+        ReplicaClient.askAll(members.written(), new Request.Keep(cutSnapshots()), _ -> sweep.proceed(true));
     }
 
     private void scrubSome() {
@@ -152,7 +156,7 @@ final class Upkeep {
         isBusy = true;
         Request verify =
                 new Request.Verify(scrubbedExtents, Math.min(Request.MAX_EXTENTS, extents() - scrubbedExtents));
-        Link.askAll(members.in(Role.IN_STEP), verify, answers -> {
+        ReplicaClient.askAll(members.in(Role.IN_STEP), verify, answers -> {
             scrubbedExtents = answers.stream()
                     .mapToInt(answer -> answer instanceof Answer.Verified(int next) ? next : scrubbedExtents)
                     .min()
