@@ -7,13 +7,13 @@ import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.wire.Credentials;
 
 /**
- * What a node's storage service is started with; JSON with the same names. Addresses are {@code address:port}.
+ * The JSON configuration of a storage service. Addresses are {@code address:port}.
  *
- * @param folder for its copies and its part of the catalog
- * @param reservedBytes of that disk are never taken for volumes
- * @param runFolder in memory, for sockets and the keys of mounted volumes
+ * @param folder holds the replicas and the catalog's log
+ * @param reservedBytes disk space that volumes never use
+ * @param runFolder an in-memory folder for sockets and the keys of mounted volumes
  * @param pluginFolder where the kubelet looks for sockets
- * @param voters the same for all nodes
+ * @param voters must be the same on all nodes
  */
 public record StorageConfig(
         String node,

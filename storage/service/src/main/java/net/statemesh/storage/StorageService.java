@@ -47,12 +47,15 @@ import net.statemesh.storage.wire.Line;
 import net.statemesh.storage.wire.Transport;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the parts together, and keeps them in touch with the catalog. */
+/**
+ * Runs a node's replicas, primaries, catalog voter and CSI driver. It reports to the catalog twice a second and applies
+ * the response.
+ */
 public final class StorageService implements AutoCloseable, MeterBinder {
     private static final long REPORT_MILLIS = 500;
     private static final Duration LEAST_PAUSE = Duration.ofMillis(20);
 
-    /** Voters that start or elect are no trouble. */
+    /** A shorter catalog outage, such as an election, is not reported. */
     private static final long QUIET_MILLIS = 30_000;
 
     private final StorageConfig config;
@@ -73,12 +76,12 @@ public final class StorageService implements AutoCloseable, MeterBinder {
 
     private volatile long answeredAtMillis = Libc.bootMillis();
 
-    /** Of a zone on one machine, whose voters never change. */
+    /** Starts the service for a local zone, whose voters never change. */
     public StorageService(StorageConfig config) throws IOException {
         this(config, () -> Directory.ofFounders(config.voters(), config.controllerAddress()), NodeMachine.VIRTUAL);
     }
 
-    /** @param directory asked often for the latest */
+    /** Starts the service, which polls {@code directory} for changes. */
     public StorageService(StorageConfig config, Supplier<Directory> directory, NodeMachine machine) throws IOException {
         this.directory = directory;
         this.config = config;
@@ -98,7 +101,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
             transport.listen(
                     config.address(),
                     (line, peer, topic) ->
-                            topic.equals(CatalogClient.TOPIC) ? voter.open(line, peer) : toCopy(line, peer, topic));
+                            topic.equals(CatalogClient.TOPIC) ? voter.open(line, peer) : replicaReceiver(line, peer, topic));
             heads = parts.keep(new Heads(new Neighbourhood(
                     config.node(),
                     transport,
@@ -107,7 +110,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                     new Endpoint(Credentials.CONTROLLER, config.controllerAddress()))));
             driver = parts.keep(new CsiDriver(
                     config.node(), config.pluginFolder(), config.runFolder(), heads, transport.loop(), machine));
-            parts.keep(Daemon.start("report", Set.of(IOException.class), this::turn));
+            parts.keep(Daemon.start("report", Set.of(IOException.class), this::reportAndWait));
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -128,12 +131,12 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         return heads;
     }
 
-    /** What keeps it from its work; empty when nothing does. */
+    /** Returns the current problem, or an empty string. */
     public String complaint() {
         return complaint;
     }
 
-    /** Whether all its copies have been in step since it started: then an upgrade may take the next node. */
+    /** Returns whether all replicas here have been in sync once since the start, so that an upgrade may proceed. */
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
@@ -142,18 +145,18 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     public List<String> syncProblems() {
         List<VolumeState> here = replicasHere;
         return here == null
-                ? List.of(config.node() + " does not reach the volume catalog")
+                ? List.of(config.node() + " cannot reach the volume catalog")
                 : SyncProblems.of(config.node(), here, heads.statuses(), driver.staged());
     }
 
-    private Line.Receiver toCopy(Line line, String peer, String volume) {
+    private Line.Receiver replicaReceiver(Line line, String peer, String volume) {
         BiConsumer<Call, Consumer<Answer>> copy = copies.open(peer, volume);
         return (id, body) ->
                 copy.accept(CopyCodec.readCall(id, body), answer -> line.send(id, out -> CopyCodec.write(out, answer)));
     }
 
-    /** No backoff: after a failure of the catalog every moment counts. */
-    private Duration turn() throws InterruptedException {
+    /** Reports without backoff, to recover quickly from a catalog outage. */
+    private Duration reportAndWait() throws InterruptedException {
         try {
             report();
         } catch (IOException e) {
@@ -211,7 +214,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         complaint = "";
     }
 
-    /** One that began anew knows none of the copies here, and would have them all removed. */
+    /** A recreated catalog knows none of the replicas here, and would cause their removal. */
     private void requireSameCatalog(long foundedAtMillis) throws IOException {
         Path file = config.folder().resolve("founded");
         String founded = Instant.ofEpochMilli(foundedAtMillis).toString();
@@ -221,7 +224,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
             }
         } else if (!Files.readString(file).equals(founded)) {
             throw new IOException("the voters have lost the catalog of " + Files.readString(file)
-                    + ": bring their folders 'catalog' back; the replicas here stay untouched");
+                    + ": restore their 'catalog' folders; the replicas on this node are kept");
         }
     }
 

@@ -22,14 +22,14 @@ import net.statemesh.storage.wire.Endpoint;
 import net.statemesh.storage.wire.Json;
 import net.statemesh.storage.wire.Transport;
 
-/** Asks all voters at once: no time goes into finding the leader, and the next one has heard all reports already. */
+/** Sends each query to all voters at once. This avoids leader discovery, and a new leader already has all reports. */
 public final class CatalogClient {
-    /** Of lines to a voter; no volume has such an id. */
+    /** The topic of connections to a voter. It is not a valid volume id. */
     public static final String TOPIC = "/catalog";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration INSISTENCE = Duration.ofMinutes(2);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final long LEADER_MILLIS = 1_000;
 
@@ -39,19 +39,19 @@ public final class CatalogClient {
 
     public CatalogClient(Transport transport, List<Voter> all) {
         this.transport = transport;
-        turnTo(all);
+        setVoters(all);
     }
 
     public void follow(Directory directory) {
         addresses.put(Credentials.CONTROLLER, directory.controllerAddress());
-        turnTo(directory.all());
+        setVoters(directory.all());
     }
 
-    private synchronized void turnTo(List<Voter> all) {
+    private synchronized void setVoters(List<Voter> all) {
         for (Voter voter : all) {
             addresses.put(voter.node(), voter.address());
             callers.computeIfAbsent(
-                    voter, _ -> new Caller(transport, new Endpoint(voter.node(), voter.address()), TOPIC, PATIENCE));
+                    voter, _ -> new Caller(transport, new Endpoint(voter.node(), voter.address()), TOPIC, TIMEOUT));
         }
         Map<Voter, Caller> former = new HashMap<>(callers);
         all.forEach(former::remove);
@@ -59,24 +59,23 @@ public final class CatalogClient {
         former.values().forEach(Caller::close);
     }
 
-    /** Where it has moved to, if it has. */
+    /** Returns the endpoint with its latest known address. */
     public Endpoint latest(Endpoint known) {
         return new Endpoint(known.name(), addresses.getOrDefault(known.name(), known.address()));
     }
 
-    /** As the catalog said last. */
     public Endpoint endpoint(String node) {
         return new Endpoint(node, addresses.getOrDefault(node, ""));
     }
 
-    /** Fails when nobody leads; a command may count all the same. */
-    @SuppressWarnings("FutureReturnValueIgnored") // all of them end in the one that is returned
+    /** Fails if no leader responds. A command may still have been applied. */
+    @SuppressWarnings("FutureReturnValueIgnored") // all complete the returned future
     public CompletableFuture<View> ask(Question question) {
         byte[] json = Json.bytes(question);
         CompletableFuture<View> first = new CompletableFuture<>();
         AtomicInteger notLeading = new AtomicInteger();
         CompletableFuture.allOf(callers.values().stream()
-                        .map(voter -> voter.ask(out -> out.writeBytes(json), in -> hear(in, first, notLeading)))
+                        .map(voter -> voter.ask(out -> out.writeBytes(json), in -> onResponse(in, first, notLeading)))
                         .toArray(CompletableFuture<?>[]::new))
                 .whenComplete((_, _) -> giveUp(first));
         return first;
@@ -86,9 +85,9 @@ public final class CatalogClient {
         return Caller.await(ask(question));
     }
 
-    /** Asks again while the voters start or elect. */
+    /** Retries for two minutes, to outlast startup and elections. */
     public View insist(Question question) throws IOException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + INSISTENCE.toNanos();
+        long deadlineNanos = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         while (true) {
             try {
                 return await(question);
@@ -105,8 +104,8 @@ public final class CatalogClient {
         return insist(new Question.Decide(command)).find(command.volume());
     }
 
-    /** The one that is still silent may be the leader that has died: it is not waited for long. */
-    private boolean hear(ByteBuf in, CompletableFuture<View> first, AtomicInteger notLeading) {
+    /** Once a majority denies being leader, waits only briefly: the remaining voter may be a dead leader. */
+    private boolean onResponse(ByteBuf in, CompletableFuture<View> first, AtomicInteger notLeading) {
         if (!in.isReadable() && notLeading.incrementAndGet() > callers.size() / 2) {
             CompletableFuture.delayedExecutor(LEADER_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> giveUp(first));
@@ -118,7 +117,7 @@ public final class CatalogClient {
         if (!first.isDone()) {
             String names = callers.keySet().stream().map(Voter::node).sorted().collect(Collectors.joining(", "));
             first.completeExceptionally(
-                    new IOException("the catalog of volumes does not respond: it needs most of " + names));
+                    new IOException("the volume catalog does not respond: it needs a majority of " + names));
         }
     }
 

@@ -38,12 +38,12 @@ import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** This node's part of the zone's one Raft group. Only voters may speak to it. */
+/** This node's member of the catalog's Raft group. It accepts connections only from voters. */
 final class CatalogLog implements AutoCloseable {
     private static final RaftGroupId GROUP =
             RaftGroupId.valueOf(UUID.fromString("53746174-654d-6573-6856-6f6c756d6573"));
 
-    /** Ratis' own 150 ms are too short for busy nodes. */
+    /** Ratis' default of 150 ms is too short for busy nodes. */
     private static final TimeDuration ELECTION_TIMEOUT = TimeDuration.valueOf(500, TimeUnit.MILLISECONDS);
 
     private static final int ENTRIES_PER_SNAPSHOT = 4_096;
@@ -77,9 +77,9 @@ final class CatalogLog implements AutoCloseable {
                 .setProperties(settings(folder, Transport.socket(self.raftAddress())))
                 .setParameters(parameters)
                 .build();
-        ExitUtils.disableSystemExit(); // the copies and heads of this process do not depend on its vote
+        ExitUtils.disableSystemExit(); // replicas and primaries must survive a Ratis failure
         try {
-            // Ratis keeps the first address that it is told of a peer; those in the log may be outdated
+            // Ratis keeps the first address that it learns for a peer, and those in the log may be outdated.
             server.getServerRpc().addRaftPeers(peers(known));
             server.start();
             info = server.getDivision(GROUP).getInfo();
@@ -110,18 +110,18 @@ final class CatalogLog implements AutoCloseable {
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(settings, 2);
         RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(
-                settings, "200ms," + Integer.MAX_VALUE); // else a voter that returns waits for 5 s
+                settings, "200ms," + Integer.MAX_VALUE); // otherwise a returning voter waits 5 s
         GrpcConfigKeys.Server.setHost(settings, address.getHostString());
         GrpcConfigKeys.Server.setPort(settings, address.getPort());
         return settings;
     }
 
-    /** Whether it speaks to just these, at these addresses. */
+    /** Returns whether this server was started with the same generation, voters and addresses. */
     boolean fits(Directory directory) {
         return generation == directory.generation() && Set.copyOf(known).equals(Set.copyOf(directory.all()));
     }
 
-    /** As the log has them; none until a change of them is committed. */
+    /** Returns the voters in the log, or none while a change is uncommitted. */
     List<String> voters() throws IOException {
         RaftServer.Division division = server.getDivision(GROUP);
         RaftConfiguration present = division.getRaftConf();
@@ -135,7 +135,7 @@ final class CatalogLog implements AutoCloseable {
                 : List.of();
     }
 
-    /** Only from the voters that it was planned for, so that a leader with an outdated directory undoes nothing. */
+    /** Starts the planned change only if the current voters match, so that an outdated directory undoes nothing. */
     void beginChange(Directory directory) throws IOException {
         boolean isDue = !directory.next().equals(directory.voters())
                 && voters().equals(directory.voters().stream()
@@ -166,12 +166,12 @@ final class CatalogLog implements AutoCloseable {
         return info.isLeaderReady();
     }
 
-    /** Ratis closes itself after a failure of the disk, and after a long pause of the process. */
+    /** Ratis closes itself after a disk failure or a long process pause. */
     boolean isAlive() {
         return info.isAlive();
     }
 
-    /** No older than the call; IOException unless a majority confirms that. */
+    /** Performs a linearizable read, which fails without a majority. */
     CatalogMachine.Content read() throws IOException {
         return submit(RaftClientRequest.readRequestType(), Message.EMPTY);
     }

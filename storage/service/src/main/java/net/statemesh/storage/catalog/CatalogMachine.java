@@ -26,12 +26,12 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** The {@link Catalog} as a state machine of Ratis. */
+/** Adapts the {@link Catalog} to a Ratis state machine. */
 final class CatalogMachine extends BaseStateMachine {
-    /** What the log holds. */
+    /** A Raft log entry. */
     record Entry(long atMillis, Command command) {}
 
-    /** What a snapshot holds. */
+    /** The content of a Raft snapshot. */
     record Content(long foundedAtMillis, List<VolumeState> volumes) {}
 
     private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
@@ -83,7 +83,7 @@ final class CatalogMachine extends BaseStateMachine {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** Ratis calls it once {@link #content} is up to date, which is all that readers want to know. */
+    /** Serves only as a read barrier: Ratis calls it once {@link #content} is up to date. */
     @Override
     public CompletableFuture<Message> query(Message request) {
         return CompletableFuture.completedFuture(Message.EMPTY);

@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A voter, for as long as the directory says so. While it leads, it answers questions and places copies. */
+/** Runs a catalog voter while the directory lists this node. As leader, it serves queries and places replicas. */
 public final class CatalogServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogServer.class);
     private static final Duration PLANS = Duration.ofMillis(500);
 
-    /** A leader that was away itself has to hear the nodes before it misses any. */
+    /** A new leader must collect reports before it treats nodes as missing. */
     private static final int TURNS_BEFORE_PLANS = 3;
 
-    /** A leader never sends again what a voter has confirmed; one whose disk was replaced gets the log from the next leader. */
+    /** A leader never resends confirmed entries, so a voter whose disk was replaced needs a new leader. */
     private static final int TURNS_BEFORE_STEPPING_DOWN = 20;
 
     private static final int MAX_QUESTIONS_PER_LINE = 256;
@@ -79,18 +79,18 @@ public final class CatalogServer implements AutoCloseable {
         return current != null && current.isEmpty();
     }
 
-    /** An empty answer says "not I". */
+    /** Accepts a connection. An empty response means that this voter is not the leader or rejects the query. */
     public Line.Receiver open(Line line, String peer) {
-        Semaphore room = new Semaphore(MAX_QUESTIONS_PER_LINE);
+        Semaphore permits = new Semaphore(MAX_QUESTIONS_PER_LINE);
         return (id, body) -> {
-            if (!room.tryAcquire()) {
+            if (!permits.tryAcquire()) {
                 line.send(id, _ -> {});
                 return;
             }
             byte[] question = ByteBufUtil.getBytes(body);
             Thread.startVirtualThread(() -> {
                 byte[] answer = answer(peer, question).map(Json::bytes).orElse(new byte[0]);
-                room.release();
+                permits.release();
                 line.send(id, out -> out.writeBytes(answer));
             });
         };
@@ -99,7 +99,7 @@ public final class CatalogServer implements AutoCloseable {
     private Optional<View> answer(String peer, byte[] json) {
         try {
             Question question = Json.read(json, Question.class);
-            hear(peer, question);
+            recordReport(peer, question);
             CatalogLog current = log;
             return current != null && current.leads() ? Optional.of(lead(current, peer, question)) : Optional.empty();
         } catch (IOException e) {
@@ -110,15 +110,15 @@ public final class CatalogServer implements AutoCloseable {
         return Optional.empty();
     }
 
-    private void hear(String peer, Question question) throws IOException {
+    private void recordReport(String peer, Question question) throws IOException {
         if (!peer.equals(Credentials.CONTROLLER) && roster.isGone(peer)) {
             throw new IOException("the zone has no such node");
         }
         if (question instanceof Question.Report(NodeReport report)) {
-            roster.hear(peer, report);
+            roster.accept(peer, report);
         } else if (question instanceof Question.Survey survey) {
             require(peer.equals(Credentials.CONTROLLER), question);
-            roster.hear(survey);
+            roster.accept(survey);
         }
     }
 
@@ -150,7 +150,9 @@ public final class CatalogServer implements AutoCloseable {
         };
     }
 
-    /** A node speaks only for itself, and only as a head. */
+    /**
+     * A node may only acquire a volume for itself, or update one as its primary. Other commands need the controller.
+     */
     private CatalogMachine.Content decide(
             CatalogLog current, CatalogMachine.Content content, String peer, Command command) throws IOException {
         Catalog trial = new Catalog(content.volumes());
@@ -173,14 +175,14 @@ public final class CatalogServer implements AutoCloseable {
             }
             default -> require(peer.equals(Credentials.CONTROLLER), command);
         }
-        // what throws must not get into the log, where it would stop every voter
+        // Try the command first: one that throws would stop every voter if it reached the log.
         return trial.find(command.volume()).equals(trial.apply(command, 1)) ? content : current.write(command);
     }
 
     private static void require(boolean isAllowed, Object what) {
         if (!isAllowed) {
             throw new IllegalArgumentException(
-                    "it has no right to " + what.getClass().getSimpleName());
+                    "the peer is not permitted to send " + what.getClass().getSimpleName());
         }
     }
 
@@ -207,7 +209,7 @@ public final class CatalogServer implements AutoCloseable {
         Optional<Voter> self = wanted.find(node);
         if (self.isEmpty()) {
             closeLog();
-            roster = new Roster(clockMillis); // nobody reports here: that is no silence
+            roster = new Roster(clockMillis); // only voters get reports, so do not count this time as silence
             return PLANS;
         }
         CatalogLog current = alive(self.get(), wanted);

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whom the storage services of a zone turn to.
+ * The addresses of a zone's voters and volume controller.
  *
- * @param next the voters after the change that is under way; the same where none is
- * @param founding whether voters without a log begin a catalog; otherwise they wait for a leader to send it
+ * @param next the voters after the current change; equal to {@code voters} if there is none
+ * @param founding whether voters without a log create a catalog instead of waiting for a leader
  * @param generation changes when control machines replace a lost catalog with an empty one; 0 where nodes vote
  */
 public record Directory(
@@ -23,12 +23,12 @@ public record Directory(
         return generation != 0;
     }
 
-    /** Of a zone's first day, and of one whose nodes never change. */
+    /** Returns the directory of a new zone, or of one with fixed nodes. */
     public static Directory ofFounders(List<Voter> voters, String controllerAddress) {
         return new Directory(voters, voters, true, controllerAddress);
     }
 
-    /** Those before the change and after it. */
+    /** Returns the current and the next voters. */
     public List<Voter> all() {
         return Stream.concat(voters.stream(), next.stream()).distinct().toList();
     }

@@ -8,16 +8,17 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.head.HeadStatus;
 
 /**
- * What a node tells every voter twice a second. None of it is kept in the log.
+ * The status that a node sends to every voter twice a second. It is not stored in the Raft log. All maps are keyed by
+ * volume.
  *
- * @param copies by volume, the bytes that its copy takes
- * @param failing volumes whose copy here fails
- * @param heads by volume
- * @param filesBytes by volume, how much of its file system is used, where that is mounted here
- * @param emptyLog whether it is a voter that has nothing of the catalog
- * @param failedMounts by volume, why its mount on this node has failed
- * @param unrecovered by volume, its entry in a lost catalog, until the current catalog has the volume
- * @param snapshotBytes by volume, the data that only its snapshots need
+ * @param copies the bytes that each replica uses
+ * @param failing volumes whose replica here is failing
+ * @param heads the primaries on this node
+ * @param filesBytes the used bytes of each mounted file system
+ * @param emptyLog whether the node is a voter with an empty log
+ * @param failedMounts why each mount has failed
+ * @param unrecovered entries of a lost catalog that the current one lacks
+ * @param snapshotBytes the data that only snapshots need
  */
 public record NodeReport(
         String address,

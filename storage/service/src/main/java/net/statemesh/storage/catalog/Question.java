@@ -8,7 +8,7 @@ import java.util.Set;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.Host;
 
-/** What voters are asked. The one that leads answers with a {@link View}. */
+/** A query to the voters. The leader responds with a {@link View}. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
 @JsonSubTypes({
     @JsonSubTypes.Type(Question.Decide.class),
@@ -17,18 +17,18 @@ import net.statemesh.block.catalog.Host;
     @JsonSubTypes.Type(Question.Survey.class)
 })
 public sealed interface Question {
-    /** Shows the volume afterwards. */
+    /** Applies a command and returns the volume's new state. */
     record Decide(Command command) implements Question {}
 
     record LookUp(String volume) implements Question {}
 
-    /** Shows the volumes that the node has a copy or the head of. */
+    /** Returns the volumes that have a replica or their primary on the node. */
     record Report(NodeReport report) implements Question {}
 
     /**
-     * Of the controller; shows everything.
+     * The controller's query for the whole catalog.
      *
-     * @param complete whether the zone has no other nodes than these
+     * @param complete whether {@code nodes} lists all nodes of the zone
      * @param users for each volume in the API, the nodes with a pod that uses it; empty where nodes vote
      */
     record Survey(Map<String, Standing> nodes, boolean complete, Map<String, Set<String>> users) implements Question {
@@ -45,6 +45,6 @@ public sealed interface Question {
         }
     }
 
-    /** What the zone knows of a node. */
+    /** A node's operator and availability for replicas. */
     record Standing(String operator, Host.Use use) {}
 }

@@ -11,42 +11,42 @@ import java.util.stream.Stream;
 import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
 
-/** What a voter has heard of the nodes since it started. */
+/** The node reports and the controller's survey that a voter holds in memory. */
 final class Roster {
-    /** A workload that moves attaches sooner, and has nobody to push aside then. */
+    /** The delay before a maintenance primary starts. A moving workload attaches sooner. */
     private static final long UNATTENDED_MILLIS = 5_000;
 
     private static final NodeReport NOTHING = new NodeReport("", 0, 0, Map.of(), Set.of(), Map.of(), Map.of(), false);
 
-    private record Heard(NodeReport report, long atMillis) {}
+    private record TimedReport(NodeReport report, long atMillis) {}
 
     private record Attended(long epoch, long atMillis) {}
 
     private final LongSupplier clockMillis;
-    private final Heard never;
-    private final Map<String, Heard> nodes = new HashMap<>();
+    private final TimedReport never;
+    private final Map<String, TimedReport> nodes = new HashMap<>();
     private final Map<String, Attended> attended = new HashMap<>();
     private Question.Survey zone = new Question.Survey(Map.of());
 
     Roster(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
-        never = new Heard(NOTHING, clockMillis.getAsLong() - UNATTENDED_MILLIS);
+        never = new TimedReport(NOTHING, clockMillis.getAsLong() - UNATTENDED_MILLIS);
     }
 
-    synchronized void hear(String node, NodeReport report) {
-        nodes.put(node, new Heard(report, clockMillis.getAsLong()));
+    synchronized void accept(String node, NodeReport report) {
+        nodes.put(node, new TimedReport(report, clockMillis.getAsLong()));
     }
 
-    synchronized void hear(Question.Survey survey) {
+    synchronized void accept(Question.Survey survey) {
         zone = survey;
     }
 
-    /** Whether the zone has this node no more: its certificate is of no use then. */
+    /** Returns whether the node has left the zone, so that its certificate must be rejected. */
     synchronized boolean isGone(String node) {
         return zone.complete() && !zone.nodes().containsKey(node);
     }
 
-    /** Of these volumes, the voters, and whoever else has reported. */
+    /** Returns the nodes of these volumes, the voters, and all other nodes that have reported. */
     synchronized List<Host> hosts(List<VolumeState> all, List<String> voters) {
         nodes.keySet().removeIf(this::isGone);
         attended.keySet().retainAll(all.stream().map(VolumeState::id).collect(Collectors.toSet()));
@@ -60,7 +60,7 @@ final class Roster {
     synchronized Map<String, NodeReport> reports() {
         return nodes.keySet().stream()
                 .filter(node -> !host(node).isAway())
-                .collect(Collectors.toMap(node -> node, node -> heard(node).report));
+                .collect(Collectors.toMap(node -> node, node -> lastReport(node).report));
     }
 
     synchronized Map<String, String> addresses(List<VolumeState> volumes) {
@@ -68,7 +68,7 @@ final class Roster {
                 .distinct()
                 .filter(nodes::containsKey)
                 .collect(Collectors.toMap(
-                        node -> node, node -> heard(node).report.address()));
+                        node -> node, node -> lastReport(node).report.address()));
     }
 
     /** Whether the controller's last survey lists a pod on this node that uses the volume. */
@@ -85,7 +85,7 @@ final class Roster {
         return !isSurveyed() || zone.users().containsKey(volume);
     }
 
-    /** Whether the volume has no head, and this is the first of its nodes that could be one. */
+    /** Returns whether the volume has no primary and this is its first reachable node. */
     synchronized boolean isLeftTo(String node, VolumeState volume) {
         return isUnattended(volume)
                 && volume.copies().placed().stream()
@@ -101,7 +101,7 @@ final class Roster {
         if (last == null
                 || last.epoch != term.epoch()
                 || (!host(term.head()).isAway()
-                        && heard(term.head()).report.heads().containsKey(volume.id()))) {
+                        && lastReport(term.head()).report.heads().containsKey(volume.id()))) {
             last = new Attended(term.epoch(), now);
             attended.put(volume.id(), last);
         }
@@ -112,19 +112,19 @@ final class Roster {
         return volumes.stream().flatMap(volume -> volume.copies().placed().stream());
     }
 
-    private Heard heard(String node) {
+    private TimedReport lastReport(String node) {
         return nodes.getOrDefault(node, never);
     }
 
     private Host host(String node) {
-        NodeReport report = heard(node).report;
+        NodeReport report = lastReport(node).report;
         Question.Standing standing = zone.nodes()
                 .getOrDefault(node, new Question.Standing(node, isGone(node) ? Host.Use.LEAVING : Host.Use.OPEN));
         return new Host(
                 node,
                 standing.operator(),
                 standing.use(),
-                clockMillis.getAsLong() - heard(node).atMillis,
+                clockMillis.getAsLong() - lastReport(node).atMillis,
                 report.freeBytes(),
                 report.copies().values().stream().mapToLong(Long::longValue).sum(),
                 report.syncMicros(),

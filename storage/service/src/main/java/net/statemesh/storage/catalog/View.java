@@ -9,12 +9,13 @@ import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
 
 /**
- * A part of the catalog, no older than the question.
+ * A part of the catalog that is at least as recent as the query. Only the controller receives hosts, reports and
+ * voters.
  *
- * @param foundedAtMillis tells this catalog from one that began anew after a loss; 0 while it has never held anything
- * @param addresses of the nodes that have these volumes
- * @param unattended volumes without a head that the asking node is to look after
- * @param hosts for the controller, and so are the reports of those that answer, and the voters: none while they change
+ * @param foundedAtMillis distinguishes this catalog from a recreated one; 0 until its first entry
+ * @param addresses the addresses of these volumes' nodes
+ * @param unattended volumes for which the caller should start a maintenance primary
+ * @param voters empty during a change of voters
  */
 public record View(
         long foundedAtMillis,
@@ -25,7 +26,7 @@ public record View(
         Map<String, NodeReport> reports,
         List<String> voters) {
     public View {
-        voters = Objects.requireNonNullElse(voters, List.of()); // a leader of an earlier version names none
+        voters = Objects.requireNonNullElse(voters, List.of()); // earlier versions send none
     }
 
     public View(

@@ -2,10 +2,9 @@
 package net.statemesh.storage.catalog;
 
 /**
- * A node that keeps the catalog.
+ * A member of the catalog's Raft group.
  *
- * @param address of its storage service
- * @param raftAddress where the other voters reach it
+ * @param address the address of its storage service
  */
 public record Voter(String node, String address, String raftAddress) {
     /** A Node's name cannot contain an underscore, so no node gets a certificate for such a name. */

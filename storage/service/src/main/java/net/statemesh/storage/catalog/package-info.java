@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The catalog of a zone's volumes: kept by a few voters with Apache Ratis, asked by all nodes and the controller. */
+/**
+ * Replicates the volume catalog among a few voters with Apache Ratis, and serves it to the nodes and the controller.
+ */
 @NullMarked
 package net.statemesh.storage.catalog;
 

@@ -30,7 +30,10 @@ import net.statemesh.storage.wire.Credentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The copies that the catalog wants on this node. Each serves the head that the catalog names, and the controller's reads of snapshots. */
+/**
+ * Manages the replicas that the catalog places on this node. Each accepts only its primary, probes, and the
+ * controller's snapshot reads.
+ */
 public final class Copies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
     private static final int SYNCS_MEASURED = 31;
@@ -47,10 +50,10 @@ public final class Copies implements AutoCloseable {
     private volatile long freeBytes;
 
     /**
-     * Measures the disk.
+     * Measures the disk's sync latency.
      *
-     * @param reservedBytes of the disk are left to the catalog and the rest of the machine
-     * @param outdated told when a caller seems to know a later state of the catalog
+     * @param reservedBytes disk space that replicas must leave free
+     * @param outdated runs when a caller seems to know a newer catalog state
      */
     public Copies(Path folder, long reservedBytes, Runnable outdated) throws IOException {
         AtomicFile.makeFolder(folder);
@@ -61,7 +64,7 @@ public final class Copies implements AutoCloseable {
         syncMicros = measureSyncMicros(folder.resolveSibling("probe"));
     }
 
-    /** The median. The file stays, so that a disk that has filled up can be measured again. */
+    /** Returns the median. The file is kept, so that a full disk can be measured again. */
     private static long measureSyncMicros(Path folder) {
         try (FileDisk probe = new FileDisk(folder)) {
             return LongStream.generate(() -> {
@@ -80,7 +83,7 @@ public final class Copies implements AutoCloseable {
         return syncMicros;
     }
 
-    /** Beyond the reserve. From 0 on, writes are refused until a later look finds room. */
+    /** Measures the free space beyond the reserve. Writes are rejected while the last result is 0. */
     public long measureFreeBytes() throws IOException {
         freeBytes = Math.max(0, store.getUsableSpace() - reservedBytes);
         return freeBytes;
@@ -106,7 +109,7 @@ public final class Copies implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** Removes the copies of all other volumes. */
+    /** Opens the replicas of these volumes, and deletes all others. */
     public void keep(List<VolumeState> volumes) throws IOException {
         Set<String> unwanted = new HashSet<>(placed.keySet());
         try (Stream<Path> present = Files.list(folder)) {
@@ -127,11 +130,11 @@ public final class Copies implements AutoCloseable {
         for (String id : unwanted) {
             Optional.ofNullable(placed.remove(id)).ifPresent(old -> old.worker.close());
             new FileDisk(folder.resolve(id)).destroy();
-            LOG.info("event=copy-removed volume={} why=\"the catalog has no place for it here\"", id);
+            LOG.info("event=copy-removed volume={} why=\"the catalog does not place it on this node\"", id);
         }
     }
 
-    /** For one connection of this peer. Answers come in any thread. */
+    /** Returns the handler for one connection. Callbacks may run on any thread. */
     public BiConsumer<Call, Consumer<Answer>> open(String peer, String volume) {
         return new BiConsumer<>() {
             private long grantedEpoch = -1;

@@ -20,11 +20,11 @@ import net.statemesh.block.store.Geometry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread of one copy: all calls that have come while it synced go into the next sync. */
+/** The thread of one replica. Calls that arrive during a sync are batched into the next one. */
 final class CopyWorker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
 
-    /** Several times what a head has under way. */
+    /** Several times what a primary has in flight. */
     private static final int MAX_WAITING_BLOCKS = 16_384;
 
     private static final int MAX_BATCH = 256;
@@ -33,7 +33,7 @@ final class CopyWorker implements AutoCloseable {
     private final FileDisk disk;
     private final Copy copy;
     private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
-    private final Semaphore room = new Semaphore(MAX_WAITING_BLOCKS);
+    private final Semaphore queueCapacity = new Semaphore(MAX_WAITING_BLOCKS);
     private final Thread thread;
     private volatile long usedBytes;
     private volatile long snapshotBytes;
@@ -49,7 +49,7 @@ final class CopyWorker implements AutoCloseable {
                 .start(this::run);
     }
 
-    /** A second time only after a failure. */
+    /** Runs again only after a failure. */
     private CopyStore open() {
         if (wasOpened) {
             failsUntilMillis = Libc.bootMillis() + FAILURE_COUNTS_MILLIS;
@@ -62,7 +62,7 @@ final class CopyWorker implements AutoCloseable {
     void submit(Call call, Consumer<Answer> answered) {
         copy.answerAtOnce(call).ifPresentOrElse(answered, () -> {
             Work work = new Work(call, answered);
-            if (room.tryAcquire(blocks(work))) {
+            if (queueCapacity.tryAcquire(blocks(work))) {
                 queue.add(work);
             } else {
                 answered.accept(new Answer.Failed("its disk is too slow"));
@@ -87,7 +87,7 @@ final class CopyWorker implements AutoCloseable {
             while (true) {
                 List<Work> batch = new ArrayList<>(List.of(queue.take()));
                 queue.drainTo(batch, MAX_BATCH);
-                room.release(batch.stream().mapToInt(CopyWorker::blocks).sum());
+                queueCapacity.release(batch.stream().mapToInt(CopyWorker::blocks).sum());
                 answer(batch);
                 usedBytes = copy.usedBytes();
                 snapshotBytes = copy.snapshotBytes();
@@ -114,7 +114,7 @@ final class CopyWorker implements AutoCloseable {
         };
     }
 
-    /** In the middle of a write, perhaps: that is what the journal is for. */
+    /** May interrupt a write, which the journal makes safe. */
     @Override
     public void close() {
         thread.interrupt();

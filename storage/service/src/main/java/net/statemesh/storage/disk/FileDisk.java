@@ -20,7 +20,7 @@ import net.statemesh.block.store.Geometry;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Parts;
 
-/** The files of a copy in a folder of their own. One thread at a time. */
+/** Stores the files of a replica in one folder. This class is not thread-safe. */
 final class FileDisk implements Disk, AutoCloseable {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
     private static final List<String> NAMES = List.of("locations", "journal", "label", "data", "seals");
@@ -51,7 +51,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void write(int file, long offset, byte[] bytes, int from, int length) {
-        // what is synced at once gains nothing by the page cache
+        // Data that is synced immediately gains nothing from the page cache.
         boolean isDirect =
                 (file == JOURNAL || length == GEOMETRY.extentBytes()) && (offset | length) % GEOMETRY.blockBytes() == 0;
         use(file, cached -> {
@@ -68,7 +68,10 @@ final class FileDisk implements Disk, AutoCloseable {
         });
     }
 
-    /** Room for so many bytes, or for an extent. For each direct write of its own the JDK would take new memory, which costs more than the write. */
+    /**
+     * Returns a reused, aligned buffer of at most one extent. The JDK would allocate one per direct write, which costs
+     * more than the write.
+     */
     private ByteBuffer staging(int wantedBytes) {
         int bytes = Math.min(wantedBytes, GEOMETRY.extentBytes());
         if (staging.capacity() < bytes) {
@@ -108,7 +111,7 @@ final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** It may be used again, and opens its files anew then. */
+    /** Closes the files. Later calls reopen them. */
     @Override
     public void close() {
         try (Parts all = new Parts()) {
@@ -119,11 +122,11 @@ final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** The folder, with all that is in it. */
+    /** Deletes the folder. */
     void destroy() throws IOException {
         close();
         if (Files.isDirectory(folder)) {
-            // first what would let the rest pass for the whole
+            // Delete these first, so that the remains never look like a complete replica.
             delete(JOURNAL);
             delete(LABEL);
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
@@ -151,10 +154,10 @@ final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Empty where the file system cannot do that with blocks of our size. */
+    /** Returns empty if the file system does not support direct I/O with this block size. */
     private Optional<FileChannel> openDirect(int file) {
         try {
-            // by name, since javac's warning about jdk.unsupported cannot be suppressed
+            // Reflection avoids javac's warning about jdk.unsupported, which cannot be suppressed.
             OpenOption uncached = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
                     .getField("DIRECT")
                     .get(null);

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** System calls that the JDK does not expose. */
-@SuppressWarnings("restricted") // the signatures are those of the manual
+@SuppressWarnings("restricted") // the signatures follow the man pages
 public final class Libc {
     private static final int CLOCK_BOOTTIME = 7;
     private static final int WRITE_ONLY_CLOSE_ON_EXEC = 02000001;
@@ -65,7 +65,7 @@ public final class Libc {
         }
     }
 
-    /** Unlike {@link System#nanoTime}, it goes on while the machine sleeps, as leases need it. */
+    /** Returns monotonic time that, unlike {@link System#nanoTime}, includes system suspend. Leases need that. */
     public static long bootMillis() {
         long[] time = new long[2];
         try {
@@ -76,7 +76,7 @@ public final class Libc {
         return TimeUnit.SECONDS.toMillis(time[0]) + TimeUnit.NANOSECONDS.toMillis(time[1]);
     }
 
-    /** Does nothing where the file system has no holes. */
+    /** Does nothing if the file system does not support holes. */
     static void punchHole(Path file, long offset, long length) {
         try (Arena arena = Arena.ofConfined()) {
             int descriptor = (int) OPEN.invokeExact(arena.allocateFrom(file.toString()), WRITE_ONLY_CLOSE_ON_EXEC);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The copies on this node's disk. */
+/** The volume replicas on this node's disk. */
 @NullMarked
 package net.statemesh.storage.disk;
 

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import net.statemesh.block.store.Geometry;
 
 /**
- * A volume as its user sees it: in the clear. Offsets and lengths are whole blocks. Reads and changes are asked for, and complete, in the thread of
- * {@link #loop}.
+ * The plaintext view of an attached volume. Offsets and lengths must be whole blocks. Reads and writes must start on
+ * {@link #loop}, and complete there.
  */
 public final class AttachedVolume implements AutoCloseable {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
@@ -31,55 +31,57 @@ public final class AttachedVolume implements AutoCloseable {
         CompletableFuture<Boolean> of(long firstBlock, int count, int from);
     }
 
-    private final Tenure tenure;
+    private final VolumeAttachment attachment;
     private final VolumeKey key;
     private final WriteCombiner combiner;
 
-    AttachedVolume(Tenure tenure, VolumeKey key) {
-        this.tenure = tenure;
+    AttachedVolume(VolumeAttachment attachment, VolumeKey key) {
+        this.attachment = attachment;
         this.key = key;
-        combiner = new WriteCombiner(GEOMETRY, tenure::write, tenure.loop, task -> {
-            var _ = tenure.loop.schedule(task, MAX_BULK_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        combiner = new WriteCombiner(GEOMETRY, attachment::write, attachment.loop, task -> {
+            var _ = attachment.loop.schedule(task, MAX_BULK_WAIT_MILLIS, TimeUnit.MILLISECONDS);
         });
     }
 
-    /** Before anything else. An IOException says why it does not serve; it is closed then. */
+    /**
+     * Waits until the volume serves requests, which must precede any I/O. On failure, closes it and throws the reason.
+     */
     public AttachedVolume awaitReady(Duration patience) throws IOException, InterruptedException {
         try {
-            tenure.ready.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            attachment.ready.get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return this;
         } catch (TimeoutException | ExecutionException _) {
-            tenure.end(obstacle());
-            throw tenure.ended.join();
+            attachment.end(obstacle());
+            throw attachment.ended.join();
         }
     }
 
-    /** Never for one that ends before. */
+    /** Runs {@code work} when the volume is ready, unless it closes first. */
     public void whenReady(Runnable work) {
-        var _ = tenure.ready.thenRun(work);
+        var _ = attachment.ready.thenRun(work);
     }
 
-    /** It may block, and write to the volume. */
+    /** Sets the action that runs before each snapshot. It may block and write to the volume. */
     public void beforeSnapshots(Runnable flush) {
-        tenure.beforeSnapshots(flush);
+        attachment.beforeSnapshots(flush);
     }
 
-    /** Why it is not ready yet; completes "the volume …". */
+    /** Returns why it is not ready. The text completes "the volume …". */
     public String obstacle() {
-        return tenure.obstacle();
+        return attachment.obstacle();
     }
 
     public EventLoop loop() {
-        return tenure.loop;
+        return attachment.loop;
     }
 
     public long sizeBytes() {
-        return tenure.volume().sizeBytes();
+        return attachment.volume().sizeBytes();
     }
 
-    /** Whether it was closed, deleted, or taken by another user. */
+    /** Returns whether the volume was closed, deleted or taken over. */
     public boolean hasEnded() {
-        return tenure.ended.isDone();
+        return attachment.ended.isDone();
     }
 
     public CompletableFuture<byte[]> read(long offset, int length) {
@@ -87,7 +89,7 @@ public final class AttachedVolume implements AutoCloseable {
         return inExtents(
                         offset,
                         length,
-                        (first, count, from) -> tenure.perform((head, done) ->
+                        (first, count, from) -> attachment.perform((head, done) ->
                                 head.read(first, count, blocks -> key.open(first, blocks, clear, from), done)))
                 .thenApply(_ -> clear);
     }
@@ -100,16 +102,16 @@ public final class AttachedVolume implements AutoCloseable {
                 (first, count, from) -> combiner.write(first, key.seal(first, clear, from, count), isBulk));
     }
 
-    /** Gives the room back if that can be now; the content is undefined afterwards. Up to 4 GiB. */
+    /** Frees up to 4 GiB, except during a restore. The content becomes undefined. */
     public CompletableFuture<?> trim(long offset, long length) {
-        return tenure.volume().filling() ? CompletableFuture.completedFuture(true) : zero(offset, length);
+        return attachment.volume().filling() ? CompletableFuture.completedFuture(true) : zero(offset, length);
     }
 
-    /** Up to 4 GiB. */
+    /** Zeroes up to 4 GiB. */
     public CompletableFuture<?> zero(long offset, long length) {
-        if (!tenure.volume().filling()) {
+        if (!attachment.volume().filling()) {
             combiner.releaseAll();
-            return tenure.perform((head, done) ->
+            return attachment.perform((head, done) ->
                     head.erase(offset / BLOCK_BYTES, (int) (length / BLOCK_BYTES), () -> done.accept(true)));
         }
         int part = (int) Math.min(length, GEOMETRY.extentBytes());
@@ -124,7 +126,7 @@ public final class AttachedVolume implements AutoCloseable {
             int from = done;
             long first = (offset + from) / BLOCK_BYTES;
             int count = Math.min(GEOMETRY.blocksLeftInExtent(first), (length - from) / BLOCK_BYTES);
-            pieces.add(tenure.filling
+            pieces.add(attachment.filling
                     .of(GEOMETRY.extentOf(first))
                     .thenCompose(_ -> piece.of(first, count, from))
                     .thenAccept(wentWell -> {
@@ -140,7 +142,7 @@ public final class AttachedVolume implements AutoCloseable {
 
     @Override
     public void close() {
-        tenure.end("was let go");
-        var _ = tenure.ended.join();
+        attachment.end("was detached");
+        var _ = attachment.ended.join();
     }
 }

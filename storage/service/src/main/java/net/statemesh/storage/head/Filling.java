@@ -19,11 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the content of a restored volume from the controller: first whatever the application touches, and everything else in the background. An extent
- * that holds any data has been filled, so there is no progress to store or to lose. For that reason nothing is erased until the restore has completed.
+ * Fetches the content of a restored volume from the controller: first whatever the application touches, and everything
+ * else in the background. An extent that holds any data has been filled, so there is no progress to store or to lose.
+ * For that reason nothing is erased until the restore has completed.
  *
- * <p>The background makes passes over the volume, several extents at a time. An extent that cannot be fetched is left for the next pass, so it delays only
- * the reads and writes that need it. Everything runs in the tenure's thread.
+ * <p>The background makes passes over the volume, several extents at a time. An extent that cannot be fetched is left
+ * for the next pass, so it delays only the reads and writes that need it. Everything runs on the attachment's event
+ * loop.
  */
 final class Filling {
     private static final Logger LOG = LoggerFactory.getLogger(Filling.class);
@@ -33,7 +35,7 @@ final class Filling {
     private static final int MAX_BACKGROUND_FETCHES = 16;
     private static final CompletableFuture<Boolean> FILLED = CompletableFuture.completedFuture(true);
 
-    private final Tenure tenure;
+    private final VolumeAttachment attachment;
     private final Caller source;
     private final Executor afterDelay;
     private final BitSet filled = new BitSet();
@@ -43,13 +45,13 @@ final class Filling {
     private int cursor;
     private String lastFailure = "";
 
-    Filling(Tenure tenure, Neighbourhood around, String volume) {
-        this.tenure = tenure;
+    Filling(VolumeAttachment attachment, Neighbourhood around, String volume) {
+        this.attachment = attachment;
         source = new Caller(around.transport(), () -> around.catalog().latest(around.controller()), volume, TIMEOUT);
-        afterDelay = CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, tenure.loop);
+        afterDelay = CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, attachment.loop);
     }
 
-    /** Completes in the tenure's thread once the extent may be used, and fails only if the tenure ends. */
+    /** Completes once the extent may be used, and fails only if the attachment ends. */
     CompletableFuture<Boolean> of(int extent) {
         if (isFilled(extent)) {
             return FILLED;
@@ -58,7 +60,7 @@ final class Filling {
                 .thenCompose(succeeded -> succeeded ? FILLED : FILLED.thenComposeAsync(_ -> of(extent), afterDelay));
     }
 
-    /** Called on each tick while the head is serving. */
+    /** Called on each tick while the primary is serving. */
     void proceed(Head head) {
         if (!head.volume().filling()) {
             return;
@@ -74,7 +76,7 @@ final class Filling {
     }
 
     private void fetchInBackground() {
-        while (backgroundFetches < MAX_BACKGROUND_FETCHES && tenure.volume().filling() && !tenure.ended.isDone()) {
+        while (backgroundFetches < MAX_BACKGROUND_FETCHES && attachment.volume().filling() && !attachment.ended.isDone()) {
             int extent = filled.nextClearBit(cursor);
             if (extent >= extents()) {
                 return;
@@ -85,7 +87,7 @@ final class Filling {
                 backgroundFetches++;
                 var _ = attempt(extent)
                         .exceptionally(_ -> false)
-                        .thenAccept(succeeded -> (succeeded ? tenure.loop : afterDelay).execute(() -> {
+                        .thenAccept(succeeded -> (succeeded ? attachment.loop : afterDelay).execute(() -> {
                             inBackground.clear(extent);
                             backgroundFetches--;
                             fetchInBackground();
@@ -95,11 +97,11 @@ final class Filling {
     }
 
     private int extents() {
-        return GEOMETRY.extentsIn(tenure.volume().sizeBytes());
+        return GEOMETRY.extentsIn(attachment.volume().sizeBytes());
     }
 
     private boolean isFilled(int extent) {
-        return !tenure.volume().filling() || filled.get(extent);
+        return !attachment.volume().filling() || filled.get(extent);
     }
 
     /** Whether the extent is filled after one request. Callers share a request, so that no late response overwrites what the application has written. */
@@ -119,7 +121,7 @@ final class Filling {
 
     private CompletableFuture<Boolean> isEmpty(int extent) {
         AtomicBoolean empty = new AtomicBoolean();
-        return tenure.perform((head, done) -> head.read(
+        return attachment.perform((head, done) -> head.read(
                         GEOMETRY.firstBlockOf(extent),
                         GEOMETRY.extentBlocks(),
                         blocks -> {
@@ -132,27 +134,27 @@ final class Filling {
 
     /** The controller responds with the extent, or with the number of the next extent that has data. */
     private CompletableFuture<Boolean> fetch(int extent) {
-        if (tenure.ended.isDone()) {
-            return CompletableFuture.failedFuture(tenure.ended.resultNow());
+        if (attachment.ended.isDone()) {
+            return CompletableFuture.failedFuture(attachment.ended.resultNow());
         }
         return source.ask(out -> out.writeInt(extent), CopyCodec::readAnswer)
                 .exceptionally(failure -> new Answer.Failed(String.valueOf(failure.getMessage())))
                 .thenComposeAsync(
                         answer -> switch (answer) {
-                            case Answer.Data(Blocks blocks) -> tenure.write(GEOMETRY.firstBlockOf(extent), blocks);
+                            case Answer.Data(Blocks blocks) -> attachment.write(GEOMETRY.firstBlockOf(extent), blocks);
                             case Answer.Verified(int next) -> {
                                 filled.set(extent, next);
                                 yield FILLED;
                             }
                             default -> failed(answer.toString());
                         },
-                        tenure.loop);
+                        attachment.loop);
     }
 
     private CompletableFuture<Boolean> failed(String failure) {
         if (!failure.equals(lastFailure)) {
             lastFailure = failure;
-            LOG.warn("event=filling-waits volume={} cause=\"{}\"", tenure.claim.volume(), failure);
+            LOG.warn("event=filling-waits volume={} cause=\"{}\"", attachment.claim.volume(), failure);
         }
         return CompletableFuture.completedFuture(false);
     }

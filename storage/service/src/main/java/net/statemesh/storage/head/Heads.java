@@ -9,16 +9,19 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.head.HeadStatus;
 import net.statemesh.storage.catalog.View;
 
-/** The volumes that this node is the head of: for a user, or because somebody has to rebuild, scrub and cut snapshots while there is none. */
+/**
+ * Manages the primaries on this node, at most one per volume. A primary either serves a mount, or only rebuilds, scrubs
+ * and takes snapshots of an unused volume.
+ */
 public final class Heads implements AutoCloseable {
     private final Neighbourhood around;
-    private final Map<String, Tenure> tenures = new HashMap<>();
+    private final Map<String, VolumeAttachment> attachments = new HashMap<>();
 
     public Heads(Neighbourhood around) {
         this.around = around;
     }
 
-    /** Returns at once; see {@link Claim} for the last two. */
+    /** Returns immediately. {@link Claim} describes the last two parameters. */
     public AttachedVolume attach(String volume, VolumeKey key, long attachment, boolean isResumed) {
         return attach(new Claim(volume, attachment, key.check(), isResumed), key);
     }
@@ -30,34 +33,34 @@ public final class Heads implements AutoCloseable {
 
     private synchronized AttachedVolume attach(Claim claim, VolumeKey key) {
         String volume = claim.volume();
-        Optional.ofNullable(tenures.get(volume)).ifPresent(before -> before.end("gets a user on this node"));
-        Tenure tenure = new Tenure(around, claim);
-        tenures.put(volume, tenure);
-        return new AttachedVolume(tenure, key);
+        Optional.ofNullable(attachments.get(volume)).ifPresent(before -> before.end("has a new attachment on this node"));
+        VolumeAttachment volumeAttachment = new VolumeAttachment(around, claim);
+        attachments.put(volume, volumeAttachment);
+        return new AttachedVolume(volumeAttachment, key);
     }
 
     public synchronized Map<String, HeadStatus> statuses() {
-        tenures.values().removeIf(tenure -> tenure.ended.isDone());
+        attachments.values().removeIf(volumeAttachment -> volumeAttachment.ended.isDone());
         Map<String, HeadStatus> all = new HashMap<>();
-        tenures.forEach((volume, tenure) -> tenure.status().ifPresent(status -> all.put(volume, status)));
+        attachments.forEach((volume, volumeAttachment) -> volumeAttachment.status().ifPresent(status -> all.put(volume, status)));
         return all;
     }
 
-    /** The answer to a report that named the heads of these volumes. */
+    /** Applies the catalog's response to a report that listed the primaries in {@code reported}. */
     public synchronized void learn(View view, Set<String> reported) {
-        tenures.forEach((id, tenure) -> {
+        attachments.forEach((id, volumeAttachment) -> {
             Optional<VolumeState> state = view.find(id);
-            state.ifPresent(tenure::learn);
+            state.ifPresent(volumeAttachment::learn);
             if (state.isEmpty() && reported.contains(id)) {
-                tenure.end("was deleted");
+                volumeAttachment.end("was deleted");
             }
         });
-        view.unattended().forEach(id -> tenures.computeIfAbsent(id, _ -> new Tenure(around, Claim.ofCaretaker(id))));
+        view.unattended().forEach(id -> attachments.computeIfAbsent(id, _ -> new VolumeAttachment(around, Claim.forMaintenance(id))));
     }
 
     @Override
     public synchronized void close() {
-        tenures.values().forEach(tenure -> tenure.end("loses its head: the storage service ends"));
-        tenures.values().forEach(tenure -> tenure.ended.join());
+        attachments.values().forEach(volumeAttachment -> volumeAttachment.end("lost its primary, because the storage service is stopping"));
+        attachments.values().forEach(volumeAttachment -> volumeAttachment.ended.join());
     }
 }

@@ -7,9 +7,9 @@ import net.statemesh.storage.wire.Endpoint;
 import net.statemesh.storage.wire.Transport;
 
 /**
- * What the heads of a node reach.
+ * The dependencies that a node's primaries share.
  *
- * @param controller has the content of volumes that are still filling
+ * @param controller serves the content of volumes that are being restored
  */
 public record Neighbourhood(
         String node, Transport transport, CatalogClient catalog, Copies copies, Endpoint controller) {}

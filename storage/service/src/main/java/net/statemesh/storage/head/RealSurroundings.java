@@ -16,7 +16,7 @@ import net.statemesh.storage.disk.Libc;
 import net.statemesh.storage.wire.CopyCodec;
 import net.statemesh.storage.wire.Line;
 
-/** Sockets and the machine's clock for the head of one volume. The copy on its own node is reached without a socket. */
+/** Gives a primary real sockets and the system clock. The local replica is called without a socket. */
 record RealSurroundings(Neighbourhood around, EventLoop loop, String volume) implements Surroundings {
     @Override
     public String node() {
@@ -33,7 +33,7 @@ record RealSurroundings(Neighbourhood around, EventLoop loop, String volume) imp
         ask(new Question.Decide(command), outcome);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // who hears nothing asks again
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller retries on timeout
     void ask(Question question, Consumer<Optional<VolumeState>> outcome) {
         around.catalog().ask(question).thenAccept(view -> loop.execute(() -> outcome.accept(view.find(volume))));
     }

@@ -16,8 +16,8 @@ import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Seals blocks with AES-256-GCM, each bound to its place. A nonce is 64 random bits and a count, so that a volume may be written far more than the 16 TiB
- * that random ones allow. One thread at a time.
+ * Encrypts blocks with AES-256-GCM and binds each to its position. A nonce is 64 random bits plus a counter, because
+ * fully random nonces would allow only 16 TiB of writes. This class is not thread-safe.
  */
 public final class VolumeKey {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -30,7 +30,7 @@ public final class VolumeKey {
     private long noncePrefix;
     private int nonceCount;
 
-    /** IllegalArgumentException for other text than that of {@link #generate}. */
+    /** Parses a key from {@link #generate}, or throws IllegalArgumentException. */
     public VolumeKey(String hex) {
         if (!hex.matches("\\p{XDigit}{" + 2 * KEY_BYTES + "}")) {
             throw new IllegalArgumentException("the key of a volume is " + 2 * KEY_BYTES + " hexadecimal digits");
@@ -49,7 +49,7 @@ public final class VolumeKey {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** Tells keys apart, and nothing else of them. */
+    /** Returns a fingerprint that does not reveal the key. */
     public String check() {
         try {
             return HexFormat.of()
@@ -80,7 +80,7 @@ public final class VolumeKey {
         }
     }
 
-    /** False when one of them was not sealed with this key for this place. */
+    /** Decrypts blocks. Returns false if any was not encrypted with this key for this position. */
     public boolean open(long firstBlock, Blocks blocks, byte[] clear, int from) {
         try {
             for (int i = 0; i < blocks.count(); i++) {

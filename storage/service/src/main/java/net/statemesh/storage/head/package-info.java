@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The heads on this node, and volumes in the clear for those who have their keys. */
+/** The primaries on this node, and the encryption of their volumes. */
 @NullMarked
 package net.statemesh.storage.head;
 

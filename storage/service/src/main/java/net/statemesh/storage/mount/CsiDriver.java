@@ -21,11 +21,11 @@ import net.statemesh.storage.head.Heads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The socket at which a kubelet, or StateMesh's own agent, asks for volumes. It registers itself, and needs no sidecar. */
+/** Serves CSI on a Unix socket to a kubelet or StateMesh's agent. It registers itself and needs no sidecar. */
 public final class CsiDriver implements AutoCloseable {
     public static final String NAME = "block.statemesh.net";
 
-    /** Among the secrets of NodeStageVolume. */
+    /** The name of the encryption key in the secrets of NodeStageVolume. */
     public static final String KEY = "key";
 
     private static final Logger LOG = LoggerFactory.getLogger(CsiDriver.class);
@@ -34,10 +34,10 @@ public final class CsiDriver implements AutoCloseable {
     private final Server server;
 
     /**
-     * Takes up what the process before had mounted.
+     * Resumes the mounts of the previous process.
      *
      * @param plugins where the kubelet looks for sockets
-     * @param runFolder in memory: it holds keys
+     * @param runFolder must be in memory, because it holds keys
      */
     public CsiDriver(String node, Path plugins, Path runFolder, Heads heads, EventLoop loop) throws IOException {
         this(node, plugins, runFolder, heads, loop, NodeMachine.VIRTUAL);
@@ -59,7 +59,7 @@ public final class CsiDriver implements AutoCloseable {
                 .start();
     }
 
-    /** By volume. */
+    /** Returns each file system's used bytes, by volume. */
     public Map<String, Long> filesBytes() {
         return volumes.filesBytes();
     }

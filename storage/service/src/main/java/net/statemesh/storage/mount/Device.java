@@ -4,26 +4,28 @@ package net.statemesh.storage.mount;
 import java.io.IOException;
 import net.statemesh.storage.head.AttachedVolume;
 
-/** A volume as the kernel sees it, with the largest size that one can have. It outlives the storage service: requests wait for the next one. */
+/**
+ * The kernel's block device for a volume, always of the maximum volume size. It outlives the storage service: requests
+ * wait for the next process.
+ */
 sealed interface Device permits FuseDevice, RelayedDevice, UblkDevice {
-    /** What is done with a block device. */
     @FunctionalInterface
     interface Use {
         void of(String device) throws IOException, InterruptedException;
     }
 
-    /** Makes it for a volume that is ready; this process serves it until the result is closed. */
+    /** Creates the device for a ready volume, and serves it until the result is closed. */
     AutoCloseable connect(AttachedVolume volume) throws IOException, InterruptedException;
 
-    /** The same for one that the process before has made, and a volume that need not be ready yet. */
+    /** Serves a device that the previous process created. The volume need not be ready. */
     AutoCloseable resume(AttachedVolume volume) throws IOException, InterruptedException;
 
-    /** Shows so many of its first bytes as a block device, for as long as anything uses that. */
+    /** Exposes the first {@code sizeBytes} as a block device, which lasts while it is in use. */
     void hold(long sizeBytes, Use use) throws IOException, InterruptedException;
 
     boolean isConnected() throws IOException;
 
-    /** Whatever waits gets an error, and nothing more is written. */
+    /** Fails all pending requests and prevents further writes. */
     void cut() throws IOException;
 
     void remove() throws IOException, InterruptedException;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import net.statemesh.block.store.Geometry;
 
-/** The beginning of a file or a device, as a block device that goes by itself when nothing uses it any more. */
+/** Exposes the start of a file or device as a loop device that detaches itself when unused. */
 final class LoopDevice {
     private LoopDevice() {}
 

@@ -10,20 +10,20 @@ import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 import net.statemesh.storage.ublk.UblkControl;
 
-/** The machine on which volumes are mounted, and its programs. */
+/** Runs commands on the machine that mounts the volumes. */
 public final class NodeMachine {
-    /** A node that shares its kernel with others: its devices have to end with its processes, which those of ublk do not. */
+    /** A node that shares its kernel. It avoids ublk, whose devices would outlive the node's processes. */
     public static final NodeMachine VIRTUAL = new NodeMachine(List.of(), List.of(), false);
 
-    /** A machine of its own, on which this process runs outside any container. */
+    /** A dedicated machine, on which this process runs outside any container. */
     public static final NodeMachine WHOLE = new NodeMachine(List.of(), List.of(), true);
 
-    /** The one program that a container has to bring. */
+    /** The only executable that the container image must include. */
     public static final String NSENTER = "/usr/bin/nsenter";
 
     private static final int NO_SUCH_PROGRAM = 127;
 
-    /** Joins the control groups of the process $0, of either version, and becomes the command. */
+    /** Joins the cgroups (v1 or v2) of process $0, and then executes the command. */
     private static final String JOIN_GROUPS = """
             while IFS=: read -r _ controllers group; do
               hierarchy=/sys/fs/cgroup/${controllers#name=}
@@ -33,7 +33,7 @@ public final class NodeMachine {
             exec "$@"
             """;
 
-    /** Runs one command line to its end. */
+    /** Runs one command to completion. */
     @FunctionalInterface
     interface Runner {
         SystemProgram.Result run(List<String> words) throws IOException, InterruptedException;
@@ -56,8 +56,9 @@ public final class NodeMachine {
     }
 
     /**
-     * For the first process of a privileged container that sees the machine's processes. Its parent is the runtime's shim, whose mounts are the
-     * kubelet's, and whose control group outlives containers and restarts of the runtime.
+     * Returns the host of a privileged container with host PIDs. This must be the container's first process, so that
+     * its parent is the runtime's shim. The shim has the kubelet's mounts, and its cgroup outlives containers and
+     * runtime restarts.
      */
     public static NodeMachine aroundContainer() {
         String shim =
@@ -80,7 +81,7 @@ public final class NodeMachine {
         return hasOwnKernel && UblkControl.isThere();
     }
 
-    /** What it printed; an IOException has what it said when it failed. */
+    /** Returns the command's output. On failure, the exception contains its stderr. */
     String run(Object... command) throws IOException, InterruptedException {
         return output(command[0], attempt(List.of(), command));
     }
@@ -104,7 +105,7 @@ public final class NodeMachine {
         return List.of(mounts.substring(mounts.lastIndexOf('\n') + 1).strip().split(",", -1));
     }
 
-    /** Never lazily: what still writes there must not go on while another node gets the volume. */
+    /** Never unmounts lazily: writers must not continue while another node gets the volume. */
     void unmount(Path point) throws IOException, InterruptedException {
         // A volume can be mounted on top of its standby folder.
         while (isMounted(point)) {
@@ -126,7 +127,7 @@ public final class NodeMachine {
         }
         if (!result.succeeded()) {
             throw new IOException(program
-                    + (result.late() ? " did not end in time: " : " failed: ")
+                    + (result.late() ? " timed out: " : " failed: ")
                     + result.errors().strip());
         }
         return result.output().strip();

@@ -53,7 +53,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
             throws IOException {
         this.machine = machine;
         this.node = node;
-        // also where a kubelet has made it
+        // The kubelet may have created the folder with wider permissions.
         this.folder = Files.setPosixFilePermissions(
                 Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
         this.devices = devices;
@@ -99,7 +99,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     @Override
     public void nodeStageVolume(Csi.StageRequest request, StreamObserver<Csi.Nothing> answer) {
-        alone(request.getVolumeId(), answer, () -> {
+        exclusively(request.getVolumeId(), answer, () -> {
             require(request.getVolumeCapability());
             String id = request.getVolumeId();
             String key = request.getSecretsOrDefault(CsiDriver.KEY, "");
@@ -123,7 +123,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     @Override
     public void nodeUnstageVolume(Csi.VolumeAtPath request, StreamObserver<Csi.Nothing> answer) {
-        alone(request.getVolumeId(), answer, () -> {
+        exclusively(request.getVolumeId(), answer, () -> {
             volume(request.getVolumeId()).unstage(path(request.getPath()));
             if (mountPoint(request.getVolumeId()).isEmpty()) {
                 volumes.remove(request.getVolumeId());
@@ -135,7 +135,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     @Override
     public void nodePublishVolume(Csi.PublishRequest request, StreamObserver<Csi.Nothing> answer) {
-        alone(request.getVolumeId(), answer, () -> {
+        exclusively(request.getVolumeId(), answer, () -> {
             require(request.getVolumeCapability());
             BindOptions options =
                     BindOptions.of(request.getVolumeCapability().getMount().getMountFlagsList(), request.getReadonly());
@@ -218,7 +218,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     @Override
     public void nodeUnpublishVolume(Csi.VolumeAtPath request, StreamObserver<Csi.Nothing> answer) {
-        alone(request.getVolumeId(), answer, () -> {
+        exclusively(request.getVolumeId(), answer, () -> {
             DeferredVolumes.Entry entry = deferred.standingBy(request.getVolumeId(), path(request.getPath()))
                     .orElse(null);
             if (entry != null) {
@@ -308,7 +308,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     }
 
     /** Runs one operation per volume at a time. The volume is released before the response, which the next call may follow at once. */
-    private <T> void alone(String id, StreamObserver<T> answer, Work<T> work) {
+    private <T> void exclusively(String id, StreamObserver<T> answer, Work<T> work) {
         respond(answer, () -> {
             requireId(id);
             if (!busy.add(id)) {

@@ -10,10 +10,11 @@ import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.nbd.NbdServer;
 
 /**
- * Makes a block device of an NBD socket: qemu-nbd relays it, and sends again what a restart of the storage service has cut off; nbdfuse shows that as a
- * file; a loop device lies on the file. All three outlive the service. QEMU's own export as a file must not take their place: see ADR 44.
+ * Turns an NBD socket into a block device. qemu-nbd relays the socket and resends requests after a restart of the
+ * storage service, nbdfuse exposes it as a file, and a loop device uses that file. All three outlive the service.
+ * QEMU's own FUSE export must not replace them (ADR 44).
  *
- * @param folder in memory, root's alone
+ * @param folder in memory, and accessible only to root
  */
 record RelayedDevice(NodeMachine machine, Path folder) implements Device {
     private static final Duration RECONNECTS_FOR = Duration.ofDays(365);
@@ -44,7 +45,7 @@ record RelayedDevice(NodeMachine machine, Path folder) implements Device {
         }
     }
 
-    /** At once: QEMU doubles its pause each time that nobody listens. */
+    /** Listens immediately, because QEMU doubles its delay after each failed connection. */
     @Override
     public NbdServer resume(AttachedVolume volume) {
         return new NbdServer(socket(), volume);

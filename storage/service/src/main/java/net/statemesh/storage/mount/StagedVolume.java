@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One volume that is mounted on this node, or about to be. Its folder lets the next process go on where this one ends. */
+/**
+ * A volume that is mounted, or being mounted, on this node. Its folder holds the state that the next process needs to
+ * resume the mount.
+ */
 final class StagedVolume implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StagedVolume.class);
 
-    /** Waiting here is quicker than a kubelet's next attempt. */
-    private static final Duration ATTACHING = Duration.ofSeconds(20);
+    /** Waiting here is faster than the kubelet's retry. */
+    private static final Duration ATTACH_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private record Note(String key, long attachment, Path point) {}
 
@@ -73,7 +76,6 @@ final class StagedVolume implements AutoCloseable {
         return filesBytes;
     }
 
-    /** After a restart of the service. */
     void resume() throws IOException {
         if (!Files.exists(noteFile())) {
             device.cut();
@@ -86,7 +88,7 @@ final class StagedVolume implements AutoCloseable {
             try {
                 parts.keep(volume.resume());
                 volume.awaitReady(FOR_EVER);
-                tend(volume, note.point);
+                monitor(volume, note.point);
             } catch (IOException | InterruptedException e) {
                 LOG.warn("event=not-resumed volume={} cause=\"{}\"", id, e.getMessage());
             }
@@ -127,17 +129,17 @@ final class StagedVolume implements AutoCloseable {
                 isForced
                         ? device.takeOver(note.key, note.attachment)
                         : device.attach(note.key, note.attachment, false));
-        volume.awaitReady(ATTACHING);
+        volume.awaitReady(ATTACH_TIMEOUT);
         long attachedMillis = Libc.bootMillis();
         Files.createDirectories(folder);
         parts.keep(volume.connect());
-        if (Xfs.isToBeMade(volume.firstBlock())) {
+        if (Xfs.needsFormatting(volume.firstBlock())) {
             device.hold(volume.sizeBytes(), path -> xfs.make(path, scratchFile()));
         }
         device.hold(VolumeState.MAX_BYTES, path -> xfs.mount(path, note.point));
         AtomicFile.replace(noteFile(), Json.bytes(note), AtomicFile.OWNER_ONLY);
         mountPoint = note.point;
-        tend(volume, note.point);
+        monitor(volume, note.point);
         LOG.info(
                 "event=mounted volume={} attachMillis={} mountMillis={}",
                 id,
@@ -148,22 +150,22 @@ final class StagedVolume implements AutoCloseable {
     private Attachment watched(Attachment volume) {
         parts.keep(volume);
         parts.keep(Daemon.start("fence " + id, Set.of(IOException.class), () -> {
-            // an interrupt comes before the end that this process itself makes, which the device is to outlive
+            // On shutdown the interrupt precedes the detach, and the device must survive that.
             if (volume.hasEnded() && !Thread.currentThread().isInterrupted()) {
                 device.cut();
             }
-            return LOOKS;
+            return CHECK_INTERVAL;
         }));
         return volume;
     }
 
     /** Checks the mount, grows the file system with the volume, and measures how full it is. */
-    private void tend(Attachment volume, Path point) {
+    private void monitor(Attachment volume, Path point) {
         grownToBytes = 0;
         volume.beforeSnapshots(() -> flush(point));
         parts.keep(Daemon.start("tend " + id, Set.of(IOException.class), () -> {
             if (hasFailed(point)) {
-                return LOOKS;
+                return CHECK_INTERVAL;
             }
             long sizeBytes = volume.sizeBytes();
             if (sizeBytes > grownToBytes) {
@@ -171,7 +173,7 @@ final class StagedVolume implements AutoCloseable {
                 grownToBytes = sizeBytes;
             }
             filesBytes = sizeBytes - Files.getFileStore(point).getUsableSpace();
-            return LOOKS;
+            return CHECK_INTERVAL;
         }));
     }
 
@@ -195,7 +197,7 @@ final class StagedVolume implements AutoCloseable {
             return;
         }
         if (machine.isMounted(point)) {
-            flush(point); // umount writes nothing while another mount namespace still shows the file system
+            flush(point); // umount does not flush while another mount namespace has the file system
             machine.run("umount", point);
         }
         synchronized (this) {
@@ -229,7 +231,7 @@ final class StagedVolume implements AutoCloseable {
         return folder.resolve("prototype");
     }
 
-    /** The mount stays. */
+    /** Leaves the volume mounted. */
     @Override
     public void close() {
         parts.close();

@@ -14,7 +14,9 @@ import net.statemesh.storage.ublk.UblkControl;
 import net.statemesh.storage.ublk.UblkQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A device of the kernel's ublk driver, which hands requests straight to this process, and to the next one those that were under way. */
+/**
+ * A ublk device. The kernel passes requests directly to this process, and reissues unfinished ones to its successor.
+ */
 final class UblkDevice implements Device {
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
@@ -69,7 +71,7 @@ final class UblkDevice implements Device {
         return exists() && Files.exists(control().blockDevice());
     }
 
-    /** Never beside {@link #remove}, after which the number may be another volume's. */
+    /** Must not overlap {@link #remove}, after which another volume may get the device number. */
     @Override
     public synchronized void cut() throws IOException {
         Optional.ofNullable(queue).ifPresent(UblkQueue::failAll);

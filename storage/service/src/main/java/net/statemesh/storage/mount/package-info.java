@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Volumes as mounted file systems, and the CSI driver through which kubelets ask for them. */
+/** Mounts volumes as file systems, and implements the CSI driver. */
 @NullMarked
 package net.statemesh.storage.mount;
 

@@ -16,11 +16,11 @@ import io.netty.handler.stream.ChunkedWriteHandler;
 import java.nio.file.Path;
 import net.statemesh.storage.head.AttachedVolume;
 
-/** Serves one volume to whoever may open the socket. */
+/** Serves one volume over NBD. Only the socket's permissions restrict access. */
 public final class NbdServer implements AutoCloseable {
     /**
-     * The export that claims the largest size a volume can have; the one without a name has the true size. NBD cannot tell a client that a volume has
-     * grown, but a file system can be told to use more of a device.
+     * The export that reports the maximum volume size; the default export reports the real size. NBD cannot announce
+     * growth, but a file system can grow within a larger device.
      */
     public static final String GROWING = "growing";
 
@@ -55,7 +55,7 @@ public final class NbdServer implements AutoCloseable {
         channels = all;
     }
 
-    /** Requests under way get no answer: clients that reconnect send them again. */
+    /** Drops requests in flight. Clients resend them after reconnecting. */
     @Override
     public void close() {
         channels.close().awaitUninterruptibly();

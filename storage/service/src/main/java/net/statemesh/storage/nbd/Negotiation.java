@@ -15,7 +15,7 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.storage.head.AttachedVolume;
 
-/** The greeting and the options, until the client has chosen an export. */
+/** Handles the NBD handshake until the client has chosen an export. */
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails closes the connection
 final class Negotiation extends ByteToMessageDecoder {
     private static final long NBDMAGIC = 0x4e42444d41474943L;
@@ -41,8 +41,8 @@ final class Negotiation extends ByteToMessageDecoder {
     private static final int ABOUT_EXPORT = 0;
     private static final int ABOUT_BLOCK_SIZE = 3;
 
-    /** Has flags; takes flush, forced unit access, trim and zeroes; may be used over several connections. */
-    private static final int ABILITIES = 1 | 1 << 2 | 1 << 3 | 1 << 5 | 1 << 6 | 1 << 8;
+    /** HAS_FLAGS, SEND_FLUSH, SEND_FUA, SEND_TRIM, SEND_WRITE_ZEROES and CAN_MULTI_CONN. */
+    private static final int TRANSMISSION_FLAGS = 1 | 1 << 2 | 1 << 3 | 1 << 5 | 1 << 6 | 1 << 8;
 
     private final AttachedVolume volume;
     private int clientFlags = -1;
@@ -89,7 +89,7 @@ final class Negotiation extends ByteToMessageDecoder {
                 long size = sizeOf(data).orElseThrow();
                 context.writeAndFlush(Unpooled.buffer()
                         .writeLong(size)
-                        .writeShort(ABILITIES)
+                        .writeShort(TRANSMISSION_FLAGS)
                         .writeZero(clientFlags == NO_ZEROES ? 0 : ZEROES));
                 transmit(context, size);
             }
@@ -121,7 +121,7 @@ final class Negotiation extends ByteToMessageDecoder {
                 context,
                 option,
                 INFORMATION,
-                Unpooled.buffer().writeShort(ABOUT_EXPORT).writeLong(size).writeShort(ABILITIES));
+                Unpooled.buffer().writeShort(ABOUT_EXPORT).writeLong(size).writeShort(TRANSMISSION_FLAGS));
         reply(
                 context,
                 option,

@@ -16,10 +16,10 @@ import net.statemesh.storage.head.AttachedVolume;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The requests of one connection. Every write is synced before it is answered, so a flush has nothing to do. */
+/** Serves the NBD requests of one connection. Every write is durable before its reply, so a flush does nothing. */
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails closes the connection
 final class Transmission extends ByteToMessageDecoder {
-    /** What the protocol wants every server to take. */
+    /** The size that the protocol expects every server to accept. */
     static final int MAX_PAYLOAD_BYTES = 32 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Transmission.class);
@@ -43,14 +43,14 @@ final class Transmission extends ByteToMessageDecoder {
     private static final int EINVAL = 22;
     private static final int ENOSPC = 28;
 
-    /** Beyond it the client waits. Each request counts for a 128th at least. */
-    private static final int MAX_UNDER_WAY_BYTES = 8 << 20;
+    /** Further requests wait. Each request counts as at least 1/128 of this. */
+    private static final int MAX_IN_FLIGHT_BYTES = 8 << 20;
 
     private static final byte[] NOTHING = {};
 
     private record Header(int flags, int type, long cookie, long offset, long length) {
         long weight() {
-            return Math.max(type <= WRITE ? length : 0, MAX_UNDER_WAY_BYTES / 128);
+            return Math.max(type <= WRITE ? length : 0, MAX_IN_FLIGHT_BYTES / 128);
         }
     }
 
@@ -58,7 +58,7 @@ final class Transmission extends ByteToMessageDecoder {
     private final long exportBytes;
     private final boolean isSparse;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
-    private long underWayBytes;
+    private long inFlightBytes;
     private boolean isDisconnecting;
     private boolean hasComplained;
 
@@ -77,7 +77,7 @@ final class Transmission extends ByteToMessageDecoder {
         int at = in.readerIndex();
         long payloadBytes = in.getShort(at + TYPE_AT) == WRITE ? in.getUnsignedInt(at + LENGTH_AT) : 0;
         if (in.getInt(at) != REQUEST_MAGIC || payloadBytes > MAX_PAYLOAD_BYTES) {
-            throw new CorruptedFrameException("no request of NBD, or one of more than " + MAX_PAYLOAD_BYTES + " bytes");
+            throw new CorruptedFrameException("the NBD request is invalid or exceeds " + MAX_PAYLOAD_BYTES + " bytes");
         }
         if (in.readableBytes() >= HEADER_BYTES + payloadBytes) {
             Header header = new Header(
@@ -93,21 +93,21 @@ final class Transmission extends ByteToMessageDecoder {
         }
     }
 
-    /** The decoder's own would go on reading while the client is to wait. */
+    /** The inherited method would keep reading despite backpressure. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         discardSomeReadBytes();
     }
 
-    /** Nothing begins for a client that is gone: it may have written something newer over its next connection. */
+    /** Starts no request of a disconnected client, which may have written newer data over its next connection. */
     private void proceed(ChannelHandlerContext context) {
-        while (underWayBytes < MAX_UNDER_WAY_BYTES
+        while (inFlightBytes < MAX_IN_FLIGHT_BYTES
                 && !waiting.isEmpty()
                 && context.channel().isActive()) {
             waiting.remove().run();
         }
         context.channel().config().setAutoRead(waiting.isEmpty());
-        if (isDisconnecting && underWayBytes == 0) {
+        if (isDisconnecting && inFlightBytes == 0) {
             context.close();
         }
     }
@@ -117,7 +117,7 @@ final class Transmission extends ByteToMessageDecoder {
             isDisconnecting = true;
             return;
         }
-        underWayBytes += header.weight();
+        inFlightBytes += header.weight();
         int refusal = refusal(header);
         if (refusal != 0 || header.type == FLUSH || header.length == 0) {
             reply(context, header, refusal, NOTHING);
@@ -183,10 +183,10 @@ final class Transmission extends ByteToMessageDecoder {
                 .writeLong(header.cookie);
         if (data.length > 0) {
             context.write(last);
-            last = new Pieces(data);
+            last = new ChunkedReply(data);
         }
         context.writeAndFlush(last).addListener(_ -> {
-            underWayBytes -= header.weight();
+            inFlightBytes -= header.weight();
             proceed(context);
         });
     }

@@ -13,7 +13,9 @@ import java.util.List;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.syscall.SystemCall;
 
-/** An io_uring for one thread, with the two operations that ublk needs. No more may be under way than it has entries. */
+/**
+ * A single-threaded io_uring with the two operations that ublk needs. Operations in flight must not exceed its size.
+ */
 final class Ring {
     private static final int PARAMETERS_BYTES = 120;
     private static final int FLAGS_AT = 8;
@@ -33,7 +35,7 @@ final class Ring {
     private static final byte URING_CMD = 46;
     private static final VarHandle COUNTER = ValueLayout.JAVA_INT.varHandle();
 
-    /** A result below 0 is an errno. */
+    /** A negative result is an errno. */
     record Completion(int tag, int result) {}
 
     private final int size;
@@ -45,29 +47,28 @@ final class Ring {
     private int submitted;
     private int completed;
 
-    /** @param size a power of two */
+    /** Creates a ring. The size must be a power of two. */
     Ring(Parts owner, int size) throws IOException {
         this.size = size;
         parameters = owner.keep(Arena.ofConfined()).allocate(PARAMETERS_BYTES, Long.BYTES);
         parameters.set(ValueLayout.JAVA_INT, FLAGS_AT, SETUP_SQE128);
         descriptor = SystemCall.IO_URING_SETUP.descriptor(owner, size, parameters.address());
         long ringsBytes = Math.max(
-                place(SUBMITTED_ARRAY_AT) + (long) size * Integer.BYTES,
-                place(COMPLETIONS_AT) + 2 * COMPLETION_BYTES * size);
+                fieldOffset(SUBMITTED_ARRAY_AT) + (long) size * Integer.BYTES,
+                fieldOffset(COMPLETIONS_AT) + 2 * COMPLETION_BYTES * size);
         rings = SystemCall.map(owner, descriptor, 0, ringsBytes, SystemCall.READABLE_AND_WRITABLE);
         entries =
                 SystemCall.map(owner, descriptor, ENTRIES_OFFSET, size * ENTRY_BYTES, SystemCall.READABLE_AND_WRITABLE);
         for (int i = 0; i < size; i++) {
-            rings.asSlice(place(SUBMITTED_ARRAY_AT)).setAtIndex(ValueLayout.JAVA_INT, i, i);
+            rings.asSlice(fieldOffset(SUBMITTED_ARRAY_AT)).setAtIndex(ValueLayout.JAVA_INT, i, i);
         }
     }
 
-    /** To read or write a struct field by field. */
     static ByteBuffer fields(MemorySegment struct) {
         return struct.asByteBuffer().order(ByteOrder.nativeOrder());
     }
 
-    /** The caller writes the driver's own struct into what it gets. */
+    /** Returns the buffer into which the caller writes the driver's struct. */
     ByteBuffer command(int tag, int file, int command) {
         return entry(URING_CMD, tag, file).putInt(command).position(COMMAND_AT);
     }
@@ -85,24 +86,24 @@ final class Ring {
                 .putInt(file);
     }
 
-    /** Submits what was prepared, and waits for one completion at least. */
+    /** Submits the prepared entries, and waits for at least one completion. */
     List<Completion> await() throws IOException {
-        COUNTER.setRelease(rings, place(SUBMITTED_TAIL_AT), prepared);
+        COUNTER.setRelease(rings, fieldOffset(SUBMITTED_TAIL_AT), prepared);
         List<Completion> all = new ArrayList<>();
         while (all.isEmpty()) {
             submitted += (int) SystemCall.IO_URING_ENTER.call(descriptor, prepared - submitted, 1, ENTER_GETEVENTS);
-            while (completed != (int) COUNTER.getAcquire(rings, place(COMPLETED_TAIL_AT))) {
-                long at = place(COMPLETIONS_AT) + (completed++ & (2 * size - 1)) * COMPLETION_BYTES;
+            while (completed != (int) COUNTER.getAcquire(rings, fieldOffset(COMPLETED_TAIL_AT))) {
+                long at = fieldOffset(COMPLETIONS_AT) + (completed++ & (2 * size - 1)) * COMPLETION_BYTES;
                 all.add(new Completion(
                         (int) rings.get(ValueLayout.JAVA_LONG, at), rings.get(ValueLayout.JAVA_INT, at + Long.BYTES)));
             }
         }
-        COUNTER.setRelease(rings, place(COMPLETED_HEAD_AT), completed);
+        COUNTER.setRelease(rings, fieldOffset(COMPLETED_HEAD_AT), completed);
         return all;
     }
 
-    /** The kernel says where in the rings each field lies. */
-    private long place(int parameterAt) {
+    /** Returns a field's offset in the rings, as reported by the kernel. */
+    private long fieldOffset(int parameterAt) {
         return parameters.get(ValueLayout.JAVA_INT, parameterAt);
     }
 }

@@ -16,7 +16,7 @@ import net.statemesh.storage.syscall.SystemCall;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The commands for the life of one device. */
+/** Sends the lifecycle commands of one ublk device. */
 public record UblkControl(int number) {
     private static final Logger LOG = LoggerFactory.getLogger(UblkControl.class);
     private static final String CONTROL = "/dev/ublk-control";
@@ -36,9 +36,11 @@ public record UblkControl(int number) {
     private static final int BASIC_AND_DISCARD = 3;
     private static final int MAX_ERASED_BYTES = 1 << 30;
     private static final int EBUSY = 16;
-    private static final Duration LOOKS = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** Whether the driver is loaded, of Linux 6.5 or later, and io_uring is allowed. */
+    /**
+     * Returns whether ublk is usable: the driver is loaded, Linux is 6.5 or later on amd64, and io_uring is allowed.
+     */
     public static boolean isThere() {
         if (!"amd64".equals(System.getProperty("os.arch")) || !Files.exists(Path.of(CONTROL))) {
             return false;
@@ -52,7 +54,7 @@ public record UblkControl(int number) {
         }
     }
 
-    /** One with a single queue, which is not started yet. */
+    /** Adds a device with one queue, without starting it. */
     public static UblkControl add() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment info = arena.allocate(INFO_BYTES, Long.BYTES);
@@ -69,7 +71,7 @@ public record UblkControl(int number) {
         }
     }
 
-    /** There from its start to its stop. */
+    /** The path exists only while the device is started. */
     public Path blockDevice() {
         return Path.of("/dev/ublkb" + number);
     }
@@ -90,19 +92,19 @@ public record UblkControl(int number) {
                     .putLong(0) // virt_boundary_mask
                     .putInt(0) // discard_alignment
                     .putInt(blockBytes)
-                    .putInt(MAX_ERASED_BYTES / UblkQueue.SECTOR_BYTES) // by discard
-                    .putInt(MAX_ERASED_BYTES / UblkQueue.SECTOR_BYTES) // by zeroes
+                    .putInt(MAX_ERASED_BYTES / UblkQueue.SECTOR_BYTES) // max_discard_sectors
+                    .putInt(MAX_ERASED_BYTES / UblkQueue.SECTOR_BYTES) // max_write_zeroes_sectors
                     .putShort((short) 1); // max_discard_segments
             require(SET_PARAMS, params);
         }
         return serve(volume, START_DEV);
     }
 
-    /** Waits until the kernel has noticed that the server before is gone. */
+    /** Takes over the device once the kernel has noticed that the previous server exited. */
     public UblkQueue recover(AttachedVolume volume) throws IOException, InterruptedException {
         int result;
         while ((result = send(START_USER_RECOVERY, MemorySegment.NULL)) == -EBUSY && !volume.hasEnded()) {
-            Thread.sleep(LOOKS);
+            Thread.sleep(POLL_INTERVAL);
         }
         check(START_USER_RECOVERY, result);
         return serve(volume, END_USER_RECOVERY);
@@ -119,12 +121,12 @@ public record UblkControl(int number) {
         }
     }
 
-    /** Waits for the requests that a server has taken. */
+    /** Stops the device, and waits for the requests that a server has fetched. */
     public void stop() throws IOException {
         require(STOP_DEV, MemorySegment.NULL);
     }
 
-    /** In the background: another mount namespace may hold it for any time. */
+    /** Deletes in the background, because another mount namespace may hold the device indefinitely. */
     public void deleteWhenUnused() {
         Thread.ofPlatform().daemon().name("ublk " + number + " goes").start(() -> {
             try {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the requests of a device and answers them. The kernel wants one and the same thread for both. */
+/** Fetches and completes the requests of a ublk device. The kernel requires one thread for both. */
 public final class UblkQueue implements AutoCloseable {
     static final int DEPTH = 32;
     static final int MAX_REQUEST_BYTES = 1 << 20;
@@ -32,7 +32,7 @@ public final class UblkQueue implements AutoCloseable {
     private static final int FETCH = 0xC010_7520;
     private static final int COMMIT_AND_FETCH = 0xC010_7521;
     private static final long DESCRIPTION_BYTES = 24;
-    private static final int BELL = DEPTH;
+    private static final int WAKEUP_TAG = DEPTH;
     private static final int READ = 0;
     private static final int WRITE = 1;
     private static final int DISCARD = 3;
@@ -43,14 +43,14 @@ public final class UblkQueue implements AutoCloseable {
     private final AttachedVolume volume;
     private final Thread thread;
     private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
-    private final Parts ofBell = new Parts();
-    private final int bell;
+    private final Parts wakeupResources = new Parts();
+    private final int wakeupFd;
     private volatile boolean fails;
     private volatile boolean isClosed;
 
     UblkQueue(int number, AttachedVolume volume) throws IOException {
         this.volume = volume;
-        bell = SystemCall.EVENTFD2.descriptor(ofBell, 0, SystemCall.CLOSE_ON_EXEC);
+        wakeupFd = SystemCall.EVENTFD2.descriptor(wakeupResources, 0, SystemCall.CLOSE_ON_EXEC);
         CompletableFuture<Optional<IOException>> opened = new CompletableFuture<>();
         thread = Thread.ofPlatform().daemon().name("ublk " + number).start(() -> {
             try (Parts parts = new Parts()) {
@@ -64,12 +64,12 @@ public final class UblkQueue implements AutoCloseable {
         });
         Optional<IOException> failure = opened.join();
         if (failure.isPresent()) {
-            ofBell.close();
+            wakeupResources.close();
             throw failure.get();
         }
     }
 
-    /** What is under way and whatever comes gets an error. */
+    /** Fails all pending and future requests. */
     public void failAll() {
         fails = true;
         wake(false);
@@ -79,32 +79,32 @@ public final class UblkQueue implements AutoCloseable {
         if (!isClosed) {
             isClosed = toClose;
             try {
-                SystemCall.WRITE.call(bell, ONE.address(), ONE.byteSize());
+                SystemCall.WRITE.call(wakeupFd, ONE.address(), ONE.byteSize());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
     }
 
-    /** Requests under way get no answer: the kernel hands them to the next server. */
+    /** Leaves requests in flight incomplete. The kernel reissues them to the next server. */
     @Override
     public void close() {
         wake(true);
         try {
             thread.join();
-            ofBell.close();
+            wakeupResources.close();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** What belongs to the thread: for each tag, the kernel's description of a request, and room for its bytes. */
+    /** The queue thread's state: a request descriptor and a buffer for each tag. */
     private final class Slots {
         private final int device;
         private final MemorySegment descriptions;
         private final MemorySegment buffers;
         private final Ring ring;
-        private final BitSet underWay = new BitSet();
+        private final BitSet inFlight = new BitSet();
 
         Slots(Parts parts, int number) throws IOException {
             device = SystemCall.open(parts, "/dev/ublkc" + number);
@@ -114,32 +114,32 @@ public final class UblkQueue implements AutoCloseable {
         }
 
         void serve() throws IOException {
-            IntStream.range(0, DEPTH).forEach(tag -> tell(FETCH, tag, 0));
-            listenToBell();
+            IntStream.range(0, DEPTH).forEach(tag -> submit(FETCH, tag, 0));
+            awaitWakeup();
             while (!isClosed) {
                 for (Ring.Completion each : ring.await()) {
-                    if (each.tag() == BELL) {
-                        listenToBell();
+                    if (each.tag() == WAKEUP_TAG) {
+                        awaitWakeup();
                     } else if (each.result() == 0) { // otherwise the device has stopped
                         begin(each.tag());
                     }
                 }
                 if (fails) {
-                    underWay.stream().forEach(tag -> tell(COMMIT_AND_FETCH, tag, -EIO));
-                    underWay.clear();
+                    inFlight.stream().forEach(tag -> submit(COMMIT_AND_FETCH, tag, -EIO));
+                    inFlight.clear();
                 } else {
                     Stream.generate(answers::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
                 }
             }
         }
 
-        private void listenToBell() {
-            ring.read(BELL, bell, buffer(BELL).asSlice(0, Long.BYTES));
+        private void awaitWakeup() {
+            ring.read(WAKEUP_TAG, wakeupFd, buffer(WAKEUP_TAG).asSlice(0, Long.BYTES));
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // its end is the answer
+        @SuppressWarnings("FutureReturnValueIgnored") // the callback completes the request
         private void begin(int tag) {
-            underWay.set(tag);
+            inFlight.set(tag);
             if (fails || isClosed) {
                 return;
             }
@@ -161,11 +161,11 @@ public final class UblkQueue implements AutoCloseable {
             if (value instanceof byte[] read) {
                 buffer(tag).copyFrom(MemorySegment.ofArray(read));
             }
-            underWay.clear(tag);
-            tell(COMMIT_AND_FETCH, tag, result);
+            inFlight.clear(tag);
+            submit(COMMIT_AND_FETCH, tag, result);
         }
 
-        private void tell(int command, int tag, int result) {
+        private void submit(int command, int tag, int result) {
             ring.command(tag, device, command)
                     .putShort((short) 0)
                     .putShort((short) tag)

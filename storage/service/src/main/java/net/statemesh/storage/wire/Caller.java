@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Questions to one peer, each with one answer, over a line that is made when it is needed. */
+/** A request-response client for one peer. It connects on demand. */
 public final class Caller implements AutoCloseable {
     private final Transport transport;
     private final Supplier<Endpoint> whereabouts;
@@ -32,7 +32,7 @@ public final class Caller implements AutoCloseable {
         this(transport, () -> peer, topic, patience);
     }
 
-    /** For a peer that may move. */
+    /** Creates a client for a peer whose address may change. */
     public Caller(Transport transport, Supplier<Endpoint> whereabouts, String topic, Duration patience) {
         this.transport = transport;
         this.whereabouts = whereabouts;
@@ -40,11 +40,11 @@ public final class Caller implements AutoCloseable {
         this.patience = patience;
     }
 
-    /** Fails with an IOException when the line breaks or patience ends. */
+    /** Sends a request. It fails with an IOException on disconnection or timeout. */
     public synchronized <T> CompletableFuture<T> ask(Consumer<ByteBuf> question, Function<ByteBuf, T> reader) {
         Endpoint peer = whereabouts.get();
         if (line == null || line.isClosed()) {
-            line = transport.connect(transport.loop(), peer, topic, this::heard, this::failAll);
+            line = transport.connect(transport.loop(), peer, topic, this::onResponse, this::failAll);
         }
         Line used = line;
         long id = ++lastId;
@@ -53,7 +53,7 @@ public final class Caller implements AutoCloseable {
                 .handle((body, failure) -> {
                     waiting.remove(id);
                     if (failure != null) {
-                        used.close(); // a machine that lost its power says nothing
+                        used.close(); // a powered-off peer never closes the connection
                         throw new CompletionException(
                                 new IOException(peer.name() + " does not respond at " + peer.address(), failure));
                     }
@@ -64,7 +64,6 @@ public final class Caller implements AutoCloseable {
         return read;
     }
 
-    /** For who may block. */
     public static <T> T await(CompletableFuture<T> answer) throws IOException, InterruptedException {
         try {
             return answer.get();
@@ -73,7 +72,7 @@ public final class Caller implements AutoCloseable {
         }
     }
 
-    private void heard(long id, ByteBuf body) {
+    private void onResponse(long id, ByteBuf body) {
         Optional.ofNullable(waiting.get(id)).ifPresent(answer -> answer.complete(body));
     }
 

@@ -15,7 +15,7 @@ import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.CopyStore;
 import net.statemesh.block.store.Geometry;
 
-/** Calls and answers as bytes. What is read comes from a stranger: whatever no volume could have is an IllegalArgumentException. */
+/** Encodes the replica protocol. Input is untrusted, and out-of-range values cause an IllegalArgumentException. */
 public final class CopyCodec {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
     private static final int MAX_EXTENT = GEOMETRY.extentsIn(VolumeState.MAX_BYTES);

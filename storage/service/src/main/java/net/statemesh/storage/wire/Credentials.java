@@ -14,9 +14,9 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Trust;
 
-/** The files by which a process shows who it is, and knows others. A peer goes by its node's name, or is the {@link #CONTROLLER}. */
+/** The certificate, key and CA files for mutual TLS. A peer's name is its node's name or {@link #CONTROLLER}. */
 public record Credentials(Path certificate, Path key, Path authority) {
-    /** Its common name, too; no node can be called so. */
+    /** The controller's peer name and common name. It is not a valid node name. */
     public static final String CONTROLLER = "statemesh:volumes";
 
     private static final String NODE = "statemesh:storage:";
@@ -26,7 +26,7 @@ public record Credentials(Path certificate, Path key, Path authority) {
         return NODE + node;
     }
 
-    /** Empty for the zone's other identities. */
+    /** Returns the peer name, or an empty string for other identities. */
     static String peer(X509Certificate shown) {
         String name = Subject.of(shown).commonName();
         return name.startsWith(NODE) ? name.substring(NODE.length()) : name.equals(CONTROLLER) ? name : "";
@@ -37,7 +37,7 @@ public record Credentials(Path certificate, Path key, Path authority) {
         return KeyManagers.of(own.key(), own.chain())[0];
     }
 
-    /** Takes certificates of the zone's authority, and of these peers only. */
+    /** Trusts only these peers, with certificates from the CA. */
     public X509TrustManager trusting(Predicate<String> peers) {
         X509TrustManager zone =
                 Trust.in(List.of(PemFiles.readCertificates(authority).getFirst()));
@@ -56,7 +56,7 @@ public record Credentials(Path certificate, Path key, Path authority) {
 
             private void requirePeer(X509Certificate shown) throws CertificateException {
                 if (peer(shown).isEmpty() || !peers.test(peer(shown))) {
-                    throw new CertificateException(shown.getSubjectX500Principal() + " has no part in this");
+                    throw new CertificateException(shown.getSubjectX500Principal() + " is not an allowed storage peer");
                 }
             }
 

@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import net.statemesh.block.catalog.Command;
 
-/** What is said seldom is JSON. Fields that a later version adds are passed over. */
+/** Encodes infrequent messages as JSON. Unknown fields are ignored, so later versions may add some. */
 public final class Json {
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
     private interface NamedByKind {}

@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One end of a connection. A frame is its length, a number that an answer repeats, and a body. Any thread may send. */
+/**
+ * One end of a TLS connection. A frame has a length, an id that the response repeats, and a body. Any thread may send.
+ */
 public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
 
-    /** Hears the frames of a line in its thread. What it throws ends the line. */
+    /** Receives frames on the connection's thread. An exception closes the connection. */
     @FunctionalInterface
     public interface Receiver {
         void frame(long id, ByteBuf body);
@@ -39,7 +41,7 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
     private volatile boolean isClosed;
     private boolean isFlushDue;
 
-    /** @param greeted told who the peer is; nothing is sent before it has returned */
+    /** Calls {@code greeted} with the peer's name after the handshake, before anything is sent. */
     Line(EventLoop loop, BiFunction<Line, String, Receiver> greeted, Runnable broken) {
         this.loop = loop;
         this.greeted = greeted;
@@ -56,7 +58,7 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure comes to exceptionCaught
+    @SuppressWarnings("FutureReturnValueIgnored") // failures reach exceptionCaught
     private void write(ChannelHandlerContext to, long id, Consumer<ByteBuf> body) {
         if (!to.channel().isWritable()) {
             loop.execute(() -> fail(new IOException("the peer does not read")));
@@ -68,14 +70,14 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
         if (!isFlushDue) {
             isFlushDue = true;
             loop.execute(
-                    () -> { // once for all that this turn of the loop sends
+                    () -> { // one flush per iteration of the event loop
                         isFlushDue = false;
                         to.flush();
                     });
         }
     }
 
-    /** Before any other thread knows the line. */
+    /** Must be called before other threads can see this connection. */
     void sendFirst(long id, Consumer<ByteBuf> body) {
         early.add(() -> send(id, body));
     }
@@ -84,8 +86,8 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
         return isClosed;
     }
 
-    /** After what was sent; nothing more is heard. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the goodbye
+    /** Flushes and closes. No further frames are delivered. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the close
     public void close() {
         isClosed = true;
         if (!loop.inEventLoop()) {

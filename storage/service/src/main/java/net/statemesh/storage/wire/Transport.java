@@ -33,7 +33,10 @@ import javax.net.ssl.X509TrustManager;
 import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
-/** The threads and sockets of a process. The first frame of a line has the protocol's version as its number, and says what the line is about. */
+/**
+ * Owns the event loops and TLS connections of a process. A connection's first frame has the protocol version as its id
+ * and the topic as its body.
+ */
 public final class Transport implements AutoCloseable {
     private static final long VERSION = 1;
     private static final int MAX_FRAME_BYTES = 16 << 20;
@@ -41,10 +44,10 @@ public final class Transport implements AutoCloseable {
     private static final int MAX_LINES = 8_192;
     private static final int CONNECT_MILLIS = 2_000;
 
-    /** What answers on lines that others open. */
+    /** Handles incoming connections. */
     @FunctionalInterface
     public interface Service {
-        /** The peer is who its certificate says. */
+        /** The peer's name comes from its certificate. */
         Line.Receiver open(Line line, String peer, String topic);
     }
 
@@ -59,7 +62,7 @@ public final class Transport implements AutoCloseable {
     public Transport(Credentials credentials) throws IOException {
         KeyManager key = credentials.keyManager();
         X509TrustManager zone = credentials.trusting(_ -> true);
-        // peers are known by their names, not their addresses
+        // Peers are verified by name, not by address.
         client = SslContextBuilder.forClient()
                 .keyManager(key)
                 .trustManager(zone)
@@ -83,7 +86,6 @@ public final class Transport implements AutoCloseable {
         return loops.next();
     }
 
-    /** Until the transport is closed. */
     public void listen(String address, Service service) {
         opened.add(new ServerBootstrap()
                 .group(loops)
@@ -118,13 +120,13 @@ public final class Transport implements AutoCloseable {
         };
     }
 
-    /** Returns at once; both listeners hear in that loop, later. */
+    /** Returns immediately. Both callbacks run later, on {@code loop}. */
     public Line connect(EventLoop loop, Endpoint to, String topic, Line.Receiver receiver, Runnable broken) {
         Line line = new Line(
                 loop,
                 (_, peer) -> {
                     if (!peer.equals(to.name())) {
-                        throw new IllegalStateException(peer + " responds in place of " + to);
+                        throw new IllegalStateException(peer + " responded instead of " + to);
                     }
                     return receiver;
                 },
@@ -145,7 +147,7 @@ public final class Transport implements AutoCloseable {
                                 line.fail(attempt.cause());
                             }
                         }),
-                        () -> line.fail(new IOException(to.name() + " has not said where it is"))));
+                        () -> line.fail(new IOException(to.name() + " has not reported its address"))));
         return line;
     }
 
@@ -156,7 +158,7 @@ public final class Transport implements AutoCloseable {
                 channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
                 channel.config()
                         .setAllocator(
-                                PooledByteBufAllocator.DEFAULT); // the default keeps no buffers as large as an extent
+                                PooledByteBufAllocator.DEFAULT); // the default does not pool extent-sized buffers
                 channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES, MAX_UNSENT_BYTES));
                 LengthFieldBasedFrameDecoder frames =
                         new LengthFieldBasedFrameDecoder(MAX_FRAME_BYTES, 0, Integer.BYTES, 0, Integer.BYTES);
@@ -166,7 +168,7 @@ public final class Transport implements AutoCloseable {
         };
     }
 
-    /** IllegalArgumentException for other text than {@code address:port}. */
+    /** Parses {@code address:port}, or throws IllegalArgumentException. */
     public static InetSocketAddress socket(String address) {
         return ListenAddress.parse(address)
                 .orElseThrow(() -> new IllegalArgumentException("'" + address + "' is not address:port"));

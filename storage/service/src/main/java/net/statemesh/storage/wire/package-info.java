@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** How storage services and their controller speak: frames over mutually authenticated TLS 1.3. */
+/** The transport between storage services and the controller: frames over mutual TLS 1.3. */
 @NullMarked
 package net.statemesh.storage.wire;
 

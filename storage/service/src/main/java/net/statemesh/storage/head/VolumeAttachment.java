@@ -26,17 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's hold on a volume, over as many epochs as it takes: a user that was pushed aside by a caretaker takes the volume back, and what was under way
- * is done again. All but the constructor, {@link #end}, {@link #learn} and what is only read belongs to the loop's thread.
+ * Keeps this node the primary of a volume across epochs. If a maintenance primary displaces a mount's primary, this
+ * class takes the volume back and repeats the pending operations. It ends if another mount has used the volume. A
+ * maintenance attachment ends as soon as it loses the volume.
+ *
+ * <p>The constructor, {@link #end}, {@link #learn}, {@link #beforeSnapshots} and the getters may run on any thread.
+ * Everything else runs on {@link #loop}.
  */
-final class Tenure {
-    private static final Logger LOG = LoggerFactory.getLogger(Tenure.class);
+final class VolumeAttachment {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeAttachment.class);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final long RETRY_MILLIS = 100;
     private static final long FLUSH_SECONDS = 10;
-    private static final Duration SCRUBS = Duration.ofDays(7);
+    private static final Duration SCRUB_INTERVAL = Duration.ofDays(7);
 
-    /** Work for whichever head there is. */
+    /** An operation that restarts on each new primary until it completes. */
     @FunctionalInterface
     interface Operation {
         void begin(Head head, Consumer<Boolean> done);
@@ -48,14 +52,14 @@ final class Tenure {
     final EventLoop loop;
     final Filling filling;
 
-    /** When it serves for the first time. */
+    /** Completes when the volume first serves requests. */
     final CompletableFuture<VolumeState> ready = new CompletableFuture<>();
 
-    /** With the reason. */
+    /** Completes with the reason when the attachment ends. */
     final CompletableFuture<IOException> ended = new CompletableFuture<>();
 
     private final RealSurroundings world;
-    private final Set<Pending> underWay = new LinkedHashSet<>();
+    private final Set<Pending> inFlight = new LinkedHashSet<>();
     private final Future<?> ticks;
     private @Nullable Takeover takeover;
     private @Nullable Head head;
@@ -67,9 +71,9 @@ final class Tenure {
     private long scrubBegunForMillis;
     private volatile @Nullable VolumeState volume;
     private volatile @Nullable HeadStatus status;
-    private volatile String obstacle = "is out of reach: the catalog of volumes does not respond";
+    private volatile String obstacle = "is unavailable: the volume catalog does not respond";
 
-    Tenure(Neighbourhood around, Claim claim) {
+    VolumeAttachment(Neighbourhood around, Claim claim) {
         this.claim = claim;
         loop = around.transport().loop();
         world = new RealSurroundings(around, loop, claim.volume());
@@ -78,7 +82,7 @@ final class Tenure {
         ticks = loop.scheduleWithFixedDelay(this::tick, 0, Head.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Once it is {@link #ready}. */
+    /** Requires {@link #ready} to have completed. */
     VolumeState volume() {
         return Objects.requireNonNull(volume);
     }
@@ -87,18 +91,17 @@ final class Tenure {
         return Optional.ofNullable(status);
     }
 
-    /** Why it is not ready; completes "the volume …". */
     String obstacle() {
         return obstacle;
     }
 
-    /** Fails only when the tenure ends. */
+    /** Fails only if the attachment ends. */
     CompletableFuture<Boolean> perform(Operation operation) {
         if (ended.isDone()) {
             return CompletableFuture.failedFuture(ended.resultNow());
         }
         Pending pending = new Pending(operation, new CompletableFuture<>());
-        underWay.add(pending);
+        inFlight.add(pending);
         begin(pending);
         return pending.result;
     }
@@ -110,13 +113,13 @@ final class Tenure {
     private void begin(Pending pending) {
         if (head != null) {
             pending.operation.begin(head, outcome -> {
-                underWay.remove(pending);
+                inFlight.remove(pending);
                 pending.result.complete(outcome);
             });
         }
     }
 
-    /** The head hears of a new snapshot once the user has written what it holds back, or has had time for that. */
+    /** Passes a catalog entry to the primary. A new snapshot first waits up to ten seconds for the mount to flush. */
     synchronized void learn(VolumeState state) {
         if (state.snapshots().lastId() > flushedForSnapshot) {
             flushedForSnapshot = state.snapshots().lastId();
@@ -132,7 +135,7 @@ final class Tenure {
         flush = userFlush;
     }
 
-    /** @param why completes "the volume …" */
+    /** Ends the attachment. The reason completes "the volume …". */
     void end(String why) {
         loop.execute(() -> {
             IOException failure = new IOException("the volume " + why);
@@ -143,7 +146,7 @@ final class Tenure {
                 Optional.ofNullable(head).ifPresent(Head::close);
                 filling.close();
                 ready.completeExceptionally(failure);
-                List.copyOf(underWay).forEach(pending -> pending.result.completeExceptionally(failure));
+                List.copyOf(inFlight).forEach(pending -> pending.result.completeExceptionally(failure));
             }
         });
     }
@@ -151,7 +154,7 @@ final class Tenure {
     private void tick() {
         try {
             if (head != null) {
-                look(head);
+                tickPrimary(head);
             } else if (takeover != null) {
                 takeover.tick();
             } else if (world.nowMillis() >= retryAtMillis) {
@@ -163,11 +166,11 @@ final class Tenure {
         } catch (RuntimeException e) {
             LOG.error("event=head-failed volume={}", claim.volume(), e);
             Optional.ofNullable(head).ifPresent(Head::close);
-            fenced(); // the next epoch begins with what the disks have
+            fenced(); // the next epoch starts from the state on disk
         }
     }
 
-    private void look(Head current) {
+    private void tickPrimary(Head current) {
         current.tick();
         VolumeState state = current.volume();
         HeadStatus now = current.status();
@@ -191,7 +194,7 @@ final class Tenure {
             ready.complete(state);
             filling.proceed(current);
         }
-        if (System.currentTimeMillis() - state.scrubbedAtMillis() > SCRUBS.toMillis()
+        if (System.currentTimeMillis() - state.scrubbedAtMillis() > SCRUB_INTERVAL.toMillis()
                 && scrubBegunForMillis != state.scrubbedAtMillis()) {
             scrubBegunForMillis = state.scrubbedAtMillis();
             current.scrub();
@@ -206,7 +209,7 @@ final class Tenure {
             return;
         }
         if (claim.hasUser() && !state.keyCheck().equals(claim.keyCheck())) {
-            end("has another key than the one that was given: put the Secret back that was made with it");
+            end("was encrypted with a different key: restore its original Secret");
         } else if (hasHeld && state.term().attachment() != claim.attachment()) {
             end("has been used elsewhere meanwhile");
         } else if (state.copies().placed().isEmpty()) {
@@ -227,14 +230,14 @@ final class Tenure {
             scrubBegunForMillis = 0;
             head = new Head(world, Geometry.STANDARD, won, this::fenced);
             head.tick();
-            List.copyOf(underWay).forEach(this::begin);
+            List.copyOf(inFlight).forEach(this::begin);
         }
     }
 
     private void fenced() {
         head = null;
         status = null;
-        lose("has another head");
+        lose("has another primary");
     }
 
     private void lose(String why) {

@@ -6,15 +6,18 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.stream.ChunkedInput;
 
-/** Bytes that leave the heap only as fast as the socket takes them. Buffers for whole replies would make the pool grow and shrink all the time. */
-final class Pieces implements ChunkedInput<ByteBuf> {
-    /** The largest that the pool keeps at hand for a thread. */
+/**
+ * Copies a reply from the heap in chunks, as fast as the socket accepts them. Whole-reply buffers would make the pool
+ * grow and shrink constantly.
+ */
+final class ChunkedReply implements ChunkedInput<ByteBuf> {
+    /** The largest buffer that the pool caches per thread. */
     private static final int PIECE_BYTES = 32 << 10;
 
     private final byte[] bytes;
     private int sent;
 
-    Pieces(byte[] bytes) {
+    ChunkedReply(byte[] bytes) {
         this.bytes = bytes;
     }
 
@@ -26,7 +29,7 @@ final class Pieces implements ChunkedInput<ByteBuf> {
         return piece;
     }
 
-    @SuppressWarnings("deprecation") // Netty still demands it
+    @SuppressWarnings("deprecation") // Netty still requires this method
     @Override
     public ByteBuf readChunk(ChannelHandlerContext context) {
         return readChunk(context.alloc());
