@@ -14,7 +14,7 @@ import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.mount.CsiDriver;
 
-/** Says in Kubernetes' own words which volume a claim has, so that any kubelet can mount it. */
+/** Binds a claim to its volume through a PersistentVolume, so that any kubelet can mount it. */
 record Binding(ZoneObjects objects) {
     private static final String STORAGE = "storage";
     private static final String BOUND = "Bound";
@@ -79,7 +79,7 @@ record Binding(ZoneObjects objects) {
                 : claimed;
     }
 
-    /** For whoever waits to mount it. */
+    /** Annotates the claim with the reason why it is not bound. */
     void explain(PersistentVolumeClaim claim, String why) {
         update(
                 claim,
@@ -94,7 +94,7 @@ record Binding(ZoneObjects objects) {
         objects.persistent(volume).ifPresent(present -> setPhase(present, "Released"));
     }
 
-    /** Retained: when its data go is not for Kubernetes to say. */
+    /** Uses the policy Retain, because the controller decides when to delete data. */
     private static PersistentVolume blank(String volume) {
         return new PersistentVolumeBuilder()
                 .withNewMetadata()

@@ -12,7 +12,9 @@ import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.store.Geometry;
 
-/** What a claim and its class ask for. An IOException says what cannot be given. */
+/**
+ * The size, replica count and disk type that a claim and its class request. Unsupported requests cause an IOException.
+ */
 record ClaimTerms(long sizeBytes, int copies, boolean fast) {
     private static final List<String> MODES = List.of("ReadWriteOnce", "ReadWriteOncePod");
 
@@ -36,13 +38,13 @@ record ClaimTerms(long sizeBytes, int copies, boolean fast) {
         return new ClaimTerms(sizeOf(claim), Integer.parseInt(copies), disks.equals("fast"));
     }
 
-    /** In whole extents. */
+    /** Returns the size in bytes, rounded up to whole extents. */
     static long sizeOf(PersistentVolumeClaim claim) throws IOException {
         Quantity request = claim.getSpec().getResources().getRequests().get("storage");
         String instead = claim.getMetadata().getAnnotations().getOrDefault(VolumeNames.SIZE_INSTEAD, "");
         String prefix = request + "=";
         long bytes = Quantities.bytes(request);
-        // never more: quotas count the request
+        // The override can only lower the size, because quotas count the request.
         return rounded(
                 instead.startsWith(prefix)
                         ? Math.min(bytes, Quantities.bytes(new Quantity(instead.substring(prefix.length()))))

@@ -11,11 +11,11 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 
-/** Which volume each claim means. A claim only ever gets one of its own project. */
+/** Maps claims to volumes. A claim can get only a volume of its own project. */
 final class ClaimedVolumes {
     private ClaimedVolumes() {}
 
-    /** By {@code project/volume}; of two claims that name one volume, the one that has it keeps it. */
+    /** Returns the claims by {@code project/volume}. If two name the same volume, the bound one keeps it. */
     static Map<String, PersistentVolumeClaim> of(List<PersistentVolumeClaim> claims, List<Volume> volumes) {
         Map<String, PersistentVolumeClaim> claimed = new HashMap<>();
         claims.stream()
@@ -42,7 +42,10 @@ final class ClaimedVolumes {
         return VolumeNames.idOfClaim(claim.getMetadata().getUid());
     }
 
-    /** An application whose claim was deleted behind its back gets its data again, not an empty disk. {@code volumes delete} takes the label away. */
+    /**
+     * Lets an application recover its data after its claim was deleted directly. {@code volumes delete} removes the
+     * label to prevent this.
+     */
     private static boolean wasTakenFrom(PersistentVolumeClaim claim, Volume volume) {
         String application = claim.getMetadata().getLabels().get(Labels.APPLICATION);
         return application != null

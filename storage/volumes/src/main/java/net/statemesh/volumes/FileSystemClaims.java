@@ -58,7 +58,7 @@ final class FileSystemClaims implements AutoCloseable {
     }
 
     private Duration turn() {
-        if (!objects.areKnown() || !fileSystems.hasSynced()) {
+        if (!objects.isSynced() || !fileSystems.hasSynced()) {
             return INTERVAL;
         }
         List<PersistentVolume> volumes = objects.persistentOf(FileSystemNames.DRIVER);

@@ -6,13 +6,13 @@ import java.util.Set;
 import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.View;
 
-/** Which nodes have a storage service, and which of them vote. */
+/** Tracks which nodes have a storage service, and which of them vote. */
 public interface Membership {
     Directory directory();
 
     int nodes();
 
-    /** Told what the catalog's leader knows, whenever it has answered. */
+    /** Called with each survey response from the catalog's leader. */
     default void surveyed(View zone) {}
 
     /** Returns the storage services on control machines, which vote and store no replicas. */
@@ -25,6 +25,6 @@ public interface Membership {
         return Set.of();
     }
 
-    /** Of a zone on one machine. */
+    /** The membership of a local zone. */
     record Fixed(Directory directory, int nodes) implements Membership {}
 }

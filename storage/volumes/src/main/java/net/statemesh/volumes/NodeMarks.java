@@ -21,7 +21,7 @@ record NodeMarks(ZoneObjects objects, Clock clock) {
 
     void write(View zone) {
         if (zone.voters().isEmpty()) {
-            return; // they are changing
+            return; // the voters are changing
         }
         Dependence dependence = new Dependence(zone.hosts(), zone.volumes(), zone.voters());
         for (Node node : objects.nodes()) {

@@ -34,15 +34,15 @@ import org.slf4j.LoggerFactory;
 
 /** Reconciles one volume once: provisions, binds and expands it, manages its snapshots and backups, and writes its status. */
 final class Reconciliation {
-    /** What all of them share. */
-    record Means(
+    /** The dependencies that all reconciliations share. */
+    record Dependencies(
             ZoneObjects objects,
             Storage storage,
             Sources sources,
             Backups backups,
             Clock clock,
             Membership membership) {
-        /** The key goes last: with it, data that are not removed yet stay readable. */
+        /** Deletes the key last, so that remaining data stays readable. */
         void destroy(String volume) throws IOException, InterruptedException {
             storage.catalog().decide(new Command.Remove(volume));
             storage.fills().withdraw(volume);
@@ -60,7 +60,7 @@ final class Reconciliation {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
-    private final Means means;
+    private final Dependencies means;
     private final String id;
     private final String project;
     private final VolumeStatus before;
@@ -70,7 +70,7 @@ final class Reconciliation {
     private @Nullable PersistentVolumeClaim claim;
     private Volume volume;
 
-    Reconciliation(Means means, Volume volume, @Nullable PersistentVolumeClaim claim) {
+    Reconciliation(Dependencies means, Volume volume, @Nullable PersistentVolumeClaim claim) {
         this.means = means;
         this.volume = volume;
         this.claim = claim;
@@ -92,14 +92,14 @@ final class Reconciliation {
         write(before.unknown(why));
     }
 
-    /** Whether all went well; otherwise the status says why not. */
+    /** Returns whether it succeeded. Otherwise the Volume's status gives the reason. */
     boolean run(View zone, CopyPlacement placement) throws IOException, InterruptedException {
         VolumeState state = (zone.find(id).isPresent() ? zone.find(id) : means.storage.find(id)).orElse(null);
         if (state == null && recover(zone)) {
             return true;
         }
         VolumeHealth health = state == null ? null : new VolumeHealth(state, zone, placement);
-        if (claim == null && isToGo(health)) {
+        if (claim == null && shouldDestroy(health)) {
             means.destroy(id);
             means.objects.client.resource(volume).delete();
             LOG.info("event=volume-destroyed volume={} claim={}/{} deletedAt={}", id, project, name, deletedAt);
@@ -156,7 +156,7 @@ final class Reconciliation {
         return recovery.isPresent();
     }
 
-    private boolean isToGo(@Nullable VolumeHealth health) {
+    private boolean shouldDestroy(@Nullable VolumeHealth health) {
         boolean neverHeldData = health == null
                 ? before.copies().isEmpty()
                 : health.state().copies().inStep().isEmpty();

@@ -27,14 +27,14 @@ final class Restoration {
     /** @param claim with the storage class of the backup, if it named none */
     record Prepared(PersistentVolumeClaim claim, long sizeBytes) {}
 
-    private final Reconciliation.Means means;
+    private final Reconciliation.Dependencies means;
     private final String project;
     private final String id;
     private final String name;
     private String source;
     private @Nullable RestoreStatus status;
 
-    Restoration(Reconciliation.Means means, String project, String id, String name, VolumeStatus before) {
+    Restoration(Reconciliation.Dependencies means, String project, String id, String name, VolumeStatus before) {
         this.means = means;
         this.project = project;
         this.id = id;

@@ -98,7 +98,7 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
                         + " with the volume's encryption key is missing: recreate the Secret, or restore a backup"));
     }
 
-    /** For a volume that is not made yet. */
+    /** Creates the key if it is missing. Use only for a new volume. */
     String keyOrNew(String volume) throws IOException {
         if (findKey(volume).isEmpty()) {
             objects.client

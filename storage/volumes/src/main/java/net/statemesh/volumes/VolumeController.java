@@ -44,17 +44,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Looks at all volumes again and again, each in a thread of its own: one whose bucket is slow holds up no other. */
+/**
+ * The control loop for volumes. Every 300 ms it surveys the catalog and compares it with the informer caches. It
+ * creates a Volume for each new claim, starts a {@link Reconciliation} for each Volume, and updates snapshot quotas and
+ * node conditions. It destroys catalog entries that have had no Volume for a week.
+ *
+ * <p>One thread runs the loop. Each reconciliation has its own virtual thread, so a slow bucket delays no other volume.
+ * At most one runs per volume, and a failed one is retried after five seconds. Only one controller may run in a zone.
+ */
 public final class VolumeController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeController.class);
-    private static final Duration LOOKS = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-    /** Nodes that wake and voters that elect are no news. */
-    private static final Duration CATALOG_PATIENCE = Duration.ofSeconds(45);
+    /** A shorter catalog outage, such as an election, is not reported. */
+    private static final Duration CATALOG_GRACE_PERIOD = Duration.ofSeconds(45);
 
     private final Parts parts = new Parts();
-    private final Reconciliation.Means means;
+    private final Reconciliation.Dependencies means;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Map<String, Instant> orphanedAt = new HashMap<>();
 
@@ -91,7 +98,7 @@ public final class VolumeController implements AutoCloseable {
         }
         ZoneObjects objects = parts.keep(new ZoneObjects(client));
         parts.keep(new FileSystemClaims(objects));
-        means = new Reconciliation.Means(
+        means = new Reconciliation.Dependencies(
                 objects,
                 storage,
                 new Sources(objects, storage, buckets),
@@ -99,26 +106,26 @@ public final class VolumeController implements AutoCloseable {
                 clock,
                 membership);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
-        parts.keep(Daemon.start("volumes", Set.of(IOException.class, KubernetesClientException.class), this::turn));
+        parts.keep(Daemon.start("volumes", Set.of(IOException.class, KubernetesClientException.class), this::reconcileAll));
     }
 
-    private Duration turn() throws IOException, InterruptedException {
+    private Duration reconcileAll() throws IOException, InterruptedException {
         ZoneObjects objects = means.objects();
 
-        if (!objects.areKnown()) {
-            return LOOKS;
+        if (!objects.isSynced()) {
+            return POLL_INTERVAL;
         }
         running.values().removeIf(thread -> !thread.isAlive());
         View zone = survey().orElse(null);
         if (zone == null) {
-            return LOOKS;
+            return POLL_INTERVAL;
         }
         List<Volume> volumes = objects.volumes();
         Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.claims(), volumes);
         claims.forEach((key, claim) -> {
             String id = key.substring(key.indexOf('/') + 1);
             if (objects.volume(claim.getMetadata().getNamespace(), id).isEmpty()) {
-                begin(key, () -> describe(claim, id, zone));
+                begin(key, () -> createVolume(claim, id, zone));
             }
         });
         CopyPlacement placement = new CopyPlacement(
@@ -149,7 +156,7 @@ public final class VolumeController implements AutoCloseable {
         }
         clearOrphans(zone, volumes);
         new NodeMarks(objects, means.clock()).write(zone);
-        return LOOKS;
+        return POLL_INTERVAL;
     }
 
     private Optional<View> survey() throws InterruptedException {
@@ -162,18 +169,18 @@ public final class VolumeController implements AutoCloseable {
             means.membership().surveyed(zone);
             return Optional.of(zone);
         } catch (IOException e) {
-            if (System.nanoTime() - surveyedAtNanos > CATALOG_PATIENCE.toNanos()) {
+            if (System.nanoTime() - surveyedAtNanos > CATALOG_GRACE_PERIOD.toNanos()) {
                 means.objects()
                         .volumes()
                         .forEach(volume -> new Reconciliation(means, volume, null)
-                                .withoutCatalog(e.getMessage() + ". Bring them back"));
+                                .withoutCatalog(e.getMessage() + ". Bring those nodes back"));
             }
             return Optional.empty();
         }
     }
 
-    /** Gives a claim its Volume: a new one, or anew when somebody has deleted only the object. */
-    private boolean describe(PersistentVolumeClaim claim, String id, View zone) {
+    /** Creates the Volume for a claim, or recreates it if only the object was deleted. */
+    private boolean createVolume(PersistentVolumeClaim claim, String id, View zone) {
         ObjectMeta meta = claim.getMetadata();
         boolean isBound = means.objects()
                 .persistent(id)
@@ -203,7 +210,7 @@ public final class VolumeController implements AutoCloseable {
         return true;
     }
 
-    /** Volumes of deleted projects get their week, too; a restart of the controller begins it anew. */
+    /** Volumes of deleted projects are also kept for a week. A controller restart resets that period. */
     private void clearOrphans(View zone, List<Volume> volumes) throws IOException, InterruptedException {
         Set<String> orphans =
                 zone.volumes().stream().map(VolumeState::id).collect(Collectors.toCollection(HashSet::new));
@@ -215,12 +222,12 @@ public final class VolumeController implements AutoCloseable {
                     ? means.backups().isIdle()
                     : now.isAfter(orphanedAt.computeIfAbsent(id, _ -> now).plus(VolumeNames.KEPT))) {
                 means.destroy(id);
-                LOG.info("event=volume-destroyed volume={} why=\"no Volume names it\"", id);
+                LOG.info("event=volume-destroyed volume={} why=\"it has no Volume object\"", id);
             }
         }
     }
 
-    /** Unless the last one of this name still runs, or rests after a failure. */
+    /** Does nothing while the previous task with this name is running or backing off. */
     private void begin(String name, Callable<Boolean> work) {
         running.computeIfAbsent(
                 name,

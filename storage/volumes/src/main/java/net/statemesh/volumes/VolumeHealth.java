@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
     private static final int FULL_PERCENT = 95;
 
-    /** What is used changes all the time; the API hears of steps. */
+    /** Usage is rounded to this many steps, to limit status updates. */
     private static final int STEPS = 256;
 
-    /** @param complaint of the controller; empty for none */
+    /** Builds the status. The complaint is the controller's error, or empty. */
     VolumeStatus status(
             String claim, String complaint, String source, String deletedAt, VolumeStatus.@Nullable Backup backup) {
         List<VolumeStatus.Snapshot> snapshots = state.snapshots().all().stream()
@@ -102,7 +102,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
         List<String> facts = new ArrayList<>();
         copies().stream()
                 .filter(copy -> !copy.whole())
-                .forEach(copy -> facts.add("the copy on " + copy.node() + " is " + copy.state()));
+                .forEach(copy -> facts.add("the replica on " + copy.node() + " is " + copy.state()));
         facts.addAll(placement.refusals(state).stream().limit(5).toList());
         String known = String.join("; ", facts);
         return switch (phase()) {
@@ -118,7 +118,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                 "reads and writes wait for two replicas: " + known
                         + ". Bring those nodes back, or free space on their disks";
             case DEGRADED ->
-                "it serves with fewer replicas than requested: " + known + ". A copy that returns catches up; after "
+                "it serves with fewer replicas than requested: " + known + ". A replica that returns catches up; after "
                         + Duration.ofMillis(CopyPlacement.PATIENCE_MILLIS).toMinutes()
                         + " minutes it is rebuilt on another node with free space";
             case HEALTHY, FILLING, DELETED -> "";
@@ -145,7 +145,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
         Optional<String> trouble = head().map(head -> head.troubles().get(node));
         boolean isWhole = trouble.isEmpty() && state.copies().inStep().containsKey(node);
         String words = isWhole
-                ? state.copies().leaving().contains(node) ? "in step, and moves away" : "in step"
+                ? state.copies().leaving().contains(node) ? "in sync, and moving to another node" : "in sync"
                 : trouble.map(why -> "failing, " + why)
                         .or(() -> head().filter(head -> head.joining().contains(node))
                                 .map(head -> "being rebuilt, " + head.rebuiltPercent() + " %"))

@@ -6,11 +6,11 @@ import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.wire.Credentials;
 
 /**
- * What the controller is started with; JSON with the same names.
+ * The controller's JSON configuration.
  *
- * @param address {@code address:port} where heads fetch what their volumes are filled with
- * @param nodes how many have a storage service
- * @param nearBuckets whether backups may go to private addresses, and without TLS
+ * @param address the {@code address:port} from which primaries fetch restored data
+ * @param nodes the number of storage services
+ * @param nearBuckets whether backups may use private addresses and plain HTTP
  */
 public record VolumesConfig(
         String apiServer,

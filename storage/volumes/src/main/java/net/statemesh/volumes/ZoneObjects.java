@@ -32,7 +32,7 @@ import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.block.catalog.Host;
 import net.statemesh.storage.catalog.Question;
 
-/** What the controller reads of the Kubernetes API. */
+/** The controller's cached view of the Kubernetes API. Secrets are read directly. */
 final class ZoneObjects implements AutoCloseable {
     final KubernetesClient client;
 
@@ -61,11 +61,11 @@ final class ZoneObjects implements AutoCloseable {
         return informer;
     }
 
-    boolean areKnown() {
+    boolean isSynced() {
         return informers.stream().allMatch(SharedIndexInformer::hasSynced);
     }
 
-    /** Those that are StateMesh's to serve. One that is bound stays so when its class is deleted. */
+    /** Returns the claims for StateMesh volumes, including bound ones whose class was deleted. */
     List<PersistentVolumeClaim> claims() {
         return claims.getStore().list().stream()
                 .filter(claim -> !FileSystemNames.serves(claim.getSpec().getAccessModes()))
@@ -137,7 +137,7 @@ final class ZoneObjects implements AutoCloseable {
         return Optional.ofNullable(persistent.getStore().getByKey(id));
     }
 
-    /** Whether a volume is still being filled from a source whose text fits. */
+    /** Returns whether any volume is being restored from a matching source. */
     boolean isSource(Predicate<String> fits) {
         return volumes().stream()
                 .map(Volume::getStatus)

@@ -21,9 +21,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Names, compresses and encrypts the objects of one folder. A passphrase and a salt are all that it comes from. */
+/** Names, compresses and encrypts the objects of one backup folder, with keys derived from a passphrase and a salt. */
 final class BackupKey {
-    /** OWASP's figure of 2023 for PBKDF2 with SHA-256. */
+    /** OWASP's 2023 recommendation for PBKDF2 with SHA-256. */
     private static final int ITERATIONS = 600_000;
 
     private static final int KEY_BITS = 256;
@@ -36,7 +36,7 @@ final class BackupKey {
 
     BackupKey(String passphrase, byte[] salt) {
         try {
-            // keyboards differ in how they spell an accent
+            // Keyboards encode accents differently.
             PBEKeySpec typed = new PBEKeySpec(
                     Normalizer.normalize(passphrase, Normalizer.Form.NFC).toCharArray(), salt, ITERATIONS, KEY_BITS);
             byte[] root = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
@@ -55,7 +55,7 @@ final class BackupKey {
         return bytes;
     }
 
-    /** Equal for equal content; the store learns nothing else from it. */
+    /** Returns a keyed hash, which reveals only whether contents are equal. */
     String nameOf(byte[] clear) {
         return HexFormat.of().formatHex(hmac(naming, clear));
     }
@@ -74,7 +74,7 @@ final class BackupKey {
         }
     }
 
-    /** Empty for what was not sealed under this name, or has changed since. */
+    /** Returns empty if the object was modified or encrypted under another name. */
     Optional<byte[]> open(String name, byte[] sealed, int maxBytes) {
         if (sealed.length < NONCE_BYTES) {
             return Optional.empty();

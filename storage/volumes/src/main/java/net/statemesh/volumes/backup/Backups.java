@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Schedules backups: each volume is backed up once a day, and whenever its owner asks. */
+/** Schedules a backup of each configured volume daily and on request. */
 public final class Backups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final Duration DAILY = Duration.ofDays(1);

@@ -6,9 +6,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import net.statemesh.api.volume.BackupAccess;
 
-/** A folder of objects. The message of each IOException is for its owner. */
+/** A folder of objects. IOException messages are shown to its owner. */
 public interface Bucket extends AutoCloseable {
-    /** How one is reached. */
     @FunctionalInterface
     interface Opener {
         Bucket open(String url, BackupAccess access) throws IOException;
@@ -20,7 +19,7 @@ public interface Bucket extends AutoCloseable {
 
     void delete(String name) throws IOException;
 
-    /** All names that begin so, without that beginning; never only some. */
+    /** Returns all names with this prefix, without the prefix. The result is never partial. */
     NavigableSet<String> list(String prefix) throws IOException;
 
     @Override

@@ -15,13 +15,13 @@ import net.statemesh.storage.wire.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the controller publishes for all storage services, in a ConfigMap. None of it is secret.
+ * The public settings that the controller shares with all storage services in a ConfigMap.
  *
- * @param installation names the folder on each node, so that a zone never takes the copies of one before it for its own
- * @param authority the certificate that they trust, PEM
+ * @param installation names the data folder on each node, so that a reinstalled zone ignores old replicas
+ * @param authority the CA certificate, in PEM
  */
 record Bulletin(UUID installation, String authority, Directory directory) {
-    /** Its key in the ConfigMap, and the file in which each node keeps it. */
+    /** The ConfigMap key, and the name of the file on each node. */
     static final String FILE = "directory.json";
 
     static Resource<ConfigMap> in(KubernetesClient client) {
@@ -43,7 +43,7 @@ record Bulletin(UUID installation, String authority, Directory directory) {
                 .build();
     }
 
-    /** Never over volumes: a new catalog would know none of them. */
+    /** Creates the first bulletin. Fails if volumes exist, because a new catalog would not know them. */
     static Bulletin first(KubernetesClient client, StorageAuthority authority, Directory directory) throws IOException {
         if (client.persistentVolumes().list().getItems().stream().anyMatch(VolumeNames::isOwn)) {
             throw new IOException(

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The controller's side: it follows the pods of the storage services, signs for them, and keeps the {@link Bulletin} true. */
+/** Watches the storage service pods for the controller, signs their certificates, and updates the {@link Bulletin}. */
 public final class ClusterMembership implements Membership, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Parts parts = new Parts();
     private final KubernetesClient client;
@@ -44,7 +44,7 @@ public final class ClusterMembership implements Membership, AutoCloseable {
     private final AtomicReference<@Nullable View> survey = new AtomicReference<>();
     private volatile @Nullable Bulletin bulletin;
 
-    /** The address is the controller's; the folder is its own, in memory. */
+    /** Takes the controller's address and a private in-memory folder. */
     public ClusterMembership(KubernetesClient client, String address, Path folder, Clock clock) throws IOException {
         this.client = client;
         this.address = address;
@@ -67,7 +67,7 @@ public final class ClusterMembership implements Membership, AutoCloseable {
         return Optional.ofNullable(bulletin).map(Bulletin::directory).orElse(Directory.ofFounders(List.of(), address));
     }
 
-    /** A volume keeps the number of copies that it was made with, so a node whose pod is being replaced has to count. */
+    /** Includes nodes whose pod is being replaced, because a volume's replica count is fixed at creation. */
     @Override
     public int nodes() {
         return Math.max(pods.getStore().list().size(), directory().voters().size());
@@ -93,7 +93,7 @@ public final class ClusterMembership implements Membership, AutoCloseable {
                 .list()
                 .forEach(request ->
                         new Signer(client, authority).answer(request, Signer.nodeOf(request.getSpec(), services)));
-        return LOOKS;
+        return POLL_INTERVAL;
     }
 
     private void publish(DirectoryPlan plan) throws IOException {

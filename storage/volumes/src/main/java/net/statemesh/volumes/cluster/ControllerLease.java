@@ -10,25 +10,28 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import net.statemesh.api.volume.VolumeNames;
 
-/** Lets one controller act. One on a node that is cut off from the API would remove the snapshots and volumes that it has not heard of. */
+/**
+ * Elects one active controller. A controller that is cut off from the API would delete snapshots and volumes that it
+ * has not seen.
+ */
 public final class ControllerLease implements AutoCloseable {
-    private static final Duration LASTS = Duration.ofSeconds(45);
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(45);
     private static final Duration RENEWED_WITHIN = Duration.ofSeconds(30);
-    private static final Duration ATTEMPTS = Duration.ofSeconds(3);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
 
     private final CompletableFuture<Boolean> lost = new CompletableFuture<>();
     private final CompletableFuture<?> election;
 
-    /** Waits until it is this process's. */
+    /** Blocks until this process holds the Lease. */
     public ControllerLease(KubernetesClient client, String holder) {
         CompletableFuture<Boolean> won = new CompletableFuture<>();
         election = client.leaderElector()
                 .withConfig(new LeaderElectionConfigBuilder()
                         .withName(VolumeNames.CONTROLLER)
                         .withLock(new LeaseLock(VolumeNames.KEY_NAMESPACE, VolumeNames.CONTROLLER, holder))
-                        .withLeaseDuration(LASTS)
+                        .withLeaseDuration(LEASE_DURATION)
                         .withRenewDeadline(RENEWED_WITHIN)
-                        .withRetryPeriod(ATTEMPTS)
+                        .withRetryPeriod(RETRY_PERIOD)
                         .withReleaseOnCancel()
                         .withLeaderCallbacks(new LeaderCallbacks(() -> won.complete(true), () -> {}, _ -> {}))
                         .build())
@@ -42,7 +45,7 @@ public final class ControllerLease implements AutoCloseable {
         won.join();
     }
 
-    /** Fails when the process has to end. */
+    /** Fails when the Lease is lost. The process must then exit. */
     public CompletableFuture<?> lost() {
         return lost;
     }

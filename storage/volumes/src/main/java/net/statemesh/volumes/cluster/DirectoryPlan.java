@@ -11,12 +11,12 @@ import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.catalog.Voter;
 
 /**
- * The next directory.
+ * Computes the next directory.
  *
- * @param addresses of the nodes whose storage service runs
+ * @param addresses the addresses of the running storage services, by node
  */
 record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddress) {
-    /** Others follow once these have a leader. */
+    /** Chooses the founding voters. Others join once these have a leader. */
     Directory first() {
         return Directory.ofFounders(
                 addresses.keySet().stream()
@@ -27,7 +27,7 @@ record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddre
                 controllerAddress);
     }
 
-    /** The same voters, wherever they are now: without that they may never have a leader again. */
+    /** Updates only the addresses. Voters that have moved need that to elect a leader. */
     Directory moved(Directory before) {
         return new Directory(
                 located(before.voters().stream().map(Voter::node).toList(), before),
@@ -37,7 +37,7 @@ record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddre
                 before.generation());
     }
 
-    /** What the leader says of the voters counts, whatever was planned. */
+    /** The voters that the leader reports override any earlier plan. */
     Directory after(Directory before, View zone) {
         return after(before, zone, VoterChoice.next(zone.voters(), zone.hosts()));
     }

@@ -27,12 +27,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's side: it follows the {@link Bulletin} and keeps a certificate. Both stay on its disk, so that the service restarts without the API. */
+/**
+ * Watches the {@link Bulletin} for a node and renews its certificate. Both are stored on disk, so the service can
+ * restart without the API.
+ */
 public final class Enrolment implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
-    private static final Duration LOOKS = Duration.ofMillis(500);
-    private static final Duration CERTIFICATE_LOOKS = Duration.ofHours(1);
-    private static final Set<Class<? extends Exception>> FORESEEN =
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofHours(1);
+    private static final Set<Class<? extends Exception>> EXPECTED_FAILURES =
             Set.of(IOException.class, KubernetesClientException.class);
 
     private final Parts parts = new Parts();
@@ -46,7 +49,7 @@ public final class Enrolment implements AutoCloseable {
     private @Nullable SharedIndexInformer<ConfigMap> published;
     private volatile @Nullable Bulletin bulletin;
 
-    /** The client is made in the background: mounted volumes wait for this process. */
+    /** Connects in the background, because mounted volumes are waiting for this process. */
     public Enrolment(Supplier<KubernetesClient> connect, Path folder, String node, InetAddress address, Clock clock)
             throws IOException {
         this.folder = folder;
@@ -60,11 +63,11 @@ public final class Enrolment implements AutoCloseable {
             bulletin = Json.read(Files.readAllBytes(folder.resolve(Bulletin.FILE)), Bulletin.class);
         }
         this.connect = connect;
-        parts.keep(Daemon.start("certificate", FORESEEN, this::keepCertificate));
-        parts.keep(Daemon.start("directory", FORESEEN, this::follow));
+        parts.keep(Daemon.start("certificate", EXPECTED_FAILURES, this::keepCertificate));
+        parts.keep(Daemon.start("directory", EXPECTED_FAILURES, this::follow));
     }
 
-    /** Waits until the node has what it needs, which has to come before all else; gives the folder for copies and catalog. */
+    /** Waits for the bulletin and the certificate, and returns the data folder. Call this first. */
     public Path await() {
         return folder.resolve(enrolled.join().installation().toString());
     }
@@ -77,7 +80,7 @@ public final class Enrolment implements AutoCloseable {
         return Objects.requireNonNull(bulletin).directory();
     }
 
-    /** Fails, with the reason, when the process has to start anew. */
+    /** Fails with the reason when the process must restart. */
     public CompletableFuture<?> outdated() {
         return outdated;
     }
@@ -114,13 +117,13 @@ public final class Enrolment implements AutoCloseable {
                 restart("the zone has a different CA, or was reinstalled");
             }
         }
-        return LOOKS;
+        return POLL_INTERVAL;
     }
 
     private Duration keepCertificate() throws IOException {
         Bulletin known = bulletin;
         if (known == null) {
-            return LOOKS;
+            return POLL_INTERVAL;
         }
         if (!certificate.fits(known.authority()) || (enrolled.isDone() && certificate.expiresSoon())) {
             LOG.info("event=certificate-wanted signer={}", VolumeNames.SIGNER);
@@ -130,7 +133,7 @@ public final class Enrolment implements AutoCloseable {
             }
         }
         enrolled.complete(known);
-        return CERTIFICATE_LOOKS;
+        return CERTIFICATE_CHECK_INTERVAL;
     }
 
     private void restart(String why) {

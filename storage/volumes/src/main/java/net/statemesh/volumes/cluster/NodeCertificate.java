@@ -27,9 +27,9 @@ import net.statemesh.storage.wire.Credentials;
 
 /** The certificate of one node's storage service. Its key never leaves the node. */
 record NodeCertificate(Credentials files, String node, InetAddress address, Clock clock) {
-    private static final long PATIENCE_MINUTES = 5;
+    private static final long TIMEOUT_MINUTES = 5;
 
-    /** Whether the service can work with what the files hold. */
+    /** Returns whether the stored certificate is valid for this CA, node and address. */
     boolean fits(String authority) throws IOException {
         if (!Files.exists(files.authority())
                 || !Files.readString(files.authority()).equals(authority)) {
@@ -72,9 +72,9 @@ record NodeCertificate(Credentials files, String node, InetAddress address, Cloc
         CertificateSigningRequest signed = client.resource(asked)
                 .waitUntilCondition(
                         now -> now != null && now.getStatus().getCertificate() != null,
-                        PATIENCE_MINUTES,
+                        TIMEOUT_MINUTES,
                         TimeUnit.MINUTES);
-        Files.deleteIfExists(files.authority()); // while it is there, the other two belong together
+        Files.deleteIfExists(files.authority()); // the CA file marks the key and certificate as a matching pair
         PemFiles.writeKey(files.key(), keys.getPrivate());
         AtomicFile.replace(
                 files.certificate(),

@@ -16,13 +16,16 @@ import net.statemesh.identity.CertificateRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each storage service a certificate in the name of its machine. The API server records in each request who sent it. */
+/**
+ * Issues each storage service a certificate for its node. It identifies the requester by the pod UID that the API
+ * server records.
+ */
 record Signer(KubernetesClient client, StorageAuthority authority) {
     private static final Logger LOG = LoggerFactory.getLogger(Signer.class);
     private static final String ACCOUNT = "system:serviceaccount:" + SystemNames.NAMESPACE + ":" + VolumeNames.SERVICES;
     private static final String POD_UID = "authentication.kubernetes.io/pod-uid";
 
-    /** Empty for a request of anybody else than one of these pods. */
+    /** Returns empty unless one of these pods sent the request. */
     static Optional<String> nodeOf(CertificateSigningRequestSpec request, List<Pod> services) {
         return services.stream()
                 .filter(pod -> ACCOUNT.equals(request.getUsername())
@@ -40,7 +43,7 @@ record Signer(KubernetesClient client, StorageAuthority authority) {
                 .inform();
     }
 
-    /** Kubernetes clears requests away, answered or not. */
+    /** Approves and signs a request. Kubernetes deletes old requests itself. */
     void answer(CertificateSigningRequest request, Optional<String> node) {
         if (node.isEmpty() || request.getStatus().getCertificate() != null) {
             return;
@@ -69,7 +72,7 @@ record Signer(KubernetesClient client, StorageAuthority authority) {
                         .updateStatus();
                 LOG.info("event=certificate-signed node={}", node.get());
             }
-        } catch (RuntimeException e) { // one node's request must not keep the others waiting
+        } catch (RuntimeException e) { // one bad request must not block the others
             LOG.warn("event=certificate-not-signed node={} cause=\"{}\"", node.get(), e.getMessage());
         }
     }

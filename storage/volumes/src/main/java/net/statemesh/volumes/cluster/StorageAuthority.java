@@ -22,7 +22,7 @@ import net.statemesh.identity.Usage;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.storage.wire.Credentials;
 
-/** The authority that storage services and their controller trust, and nobody else. It is a Secret beside the keys of volumes. */
+/** The CA that only storage services and their controller trust. It is stored as a Secret beside the volume keys. */
 final class StorageAuthority {
     private static final String SECRET = "authority";
     private static final String CERTIFICATE = "tls.crt";
@@ -30,7 +30,7 @@ final class StorageAuthority {
     private static final Duration VALIDITY = Duration.ofDays(50 * 365);
     private static final int NODE_DAYS = 365;
 
-    /** A new certificate restarts a service, which must not happen to all at once. */
+    /** Jitter for certificate lifetimes, because a renewal restarts the service. */
     private static final Duration SPREAD = Duration.ofDays(30);
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -38,7 +38,7 @@ final class StorageAuthority {
     private final Path folder;
     private final CertificateAuthority authority;
 
-    /** Makes it where there is none. The folder is this process's own, in memory. */
+    /** Loads or creates the CA. The folder must be private and in memory. */
     StorageAuthority(KubernetesClient client, Path folder, Clock clock) throws IOException {
         this.folder = folder;
         Secret secret = client.secrets()
@@ -82,7 +82,7 @@ final class StorageAuthority {
         return own;
     }
 
-    /** Whatever name the request asks for; addresses are its own affair, since peers go by names. */
+    /** Ignores the requested name. Requested addresses are accepted, because peers verify only names. */
     String sign(CertificateRequest request, String node) {
         return PemFiles.text(List.of(authority.sign(
                 request,

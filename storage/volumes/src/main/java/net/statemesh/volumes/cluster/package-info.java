@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What storage needs where machines come and go: certificates for its pods, and voters that follow the nodes. */
+/** Manages storage certificates and catalog voters in clusters whose nodes change. */
 @NullMarked
 package net.statemesh.volumes.cluster;
 

@@ -24,7 +24,7 @@ import net.statemesh.storage.wire.Transport;
 /** Reads a snapshot directly from any in-sync volume replica, without involving the primary. */
 public final class SnapshotSource implements Source {
     private static final Geometry GEOMETRY = Geometry.STANDARD;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The same disks serve the application, whose requests queue behind these. */
     private static final int MAX_READS = 4;
@@ -45,7 +45,7 @@ public final class SnapshotSource implements Source {
         this.key = key;
         holders = volume.copies().inStep().entrySet().stream()
                 .map(copy -> new Holder(
-                        new Caller(transport, catalog.endpoint(copy.getKey()), volume.id(), PATIENCE), copy.getValue()))
+                        new Caller(transport, catalog.endpoint(copy.getKey()), volume.id(), TIMEOUT), copy.getValue()))
                 .toList();
         digests = new long[GEOMETRY.extentsIn(snapshot.sizeBytes())];
         try {
@@ -71,7 +71,7 @@ public final class SnapshotSource implements Source {
         });
     }
 
-    /** The same in all snapshots of the volume for as long as the extent is not written. */
+    /** Returns a digest that is the same in all snapshots until the extent is written. */
     public long digest(int extent) {
         return digests[extent];
     }

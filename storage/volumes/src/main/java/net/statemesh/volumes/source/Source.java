@@ -4,14 +4,14 @@ package net.statemesh.volumes.source;
 import java.io.IOException;
 import java.util.BitSet;
 
-/** A snapshot or a backup, in the clear. For any number of threads. */
+/** The plaintext of a snapshot or backup. Implementations are thread-safe. */
 public interface Source extends AutoCloseable {
     long sizeBytes();
 
-    /** Those that are not empty. */
+    /** Returns the extents that hold data. */
     BitSet extents();
 
-    /** One of those. */
+    /** Reads one of the {@link #extents}. */
     byte[] read(int extent) throws IOException, InterruptedException;
 
     @Override

@@ -8,7 +8,7 @@ import net.statemesh.storage.catalog.CatalogClient;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.wire.Transport;
 
-/** The zone's storage services, as the controller reaches them. */
+/** The controller's access to the zone's storage services. */
 public record Storage(Transport transport, CatalogClient catalog, FillServer fills) {
     public Optional<VolumeState> find(String volume) throws IOException, InterruptedException {
         return catalog.insist(new Question.LookUp(volume)).find(volume);
