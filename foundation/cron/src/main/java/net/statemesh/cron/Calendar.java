@@ -12,16 +12,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Five fields, each as bits. When the clocks change, as with Vixie's cron: a time of the day is due once that day, at the end of an hour that is left
- * out and in the first of two alike; what is due in every hour goes by the hours that really pass.
+ * A five-field schedule, stored as bit sets. Clock changes follow Vixie cron: a fixed time is due once that day, at the
+ * end of a skipped hour or in the first of a repeated one. Schedules for every hour follow elapsed time.
  *
- * @param eitherDay whether both kinds of day are restricted: then one of them is enough
+ * @param eitherDay whether both day fields are restricted, so that either may match
  */
 record Calendar(long minutes, long hours, long days, long months, long weekdays, boolean eitherDay) implements Cron {
     private static final int FIELDS = 5;
     private static final int WEEK_DAYS = 7;
     private static final long EVERY_HOUR = (1L << 24) - 1;
-    /** From one 29 February to the next, at most. */
+    /** The longest gap between leap days. */
     private static final int LONGEST_GAP_DAYS = 8 * 366;
 
     static Calendar parse(String text) {

@@ -7,9 +7,9 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 
-/** A schedule as Kubernetes reads it: five fields, a word like {@code @daily}, or {@code @every 1h30m}. */
+/** A schedule in Kubernetes' syntax: five fields, a macro like {@code @daily}, or {@code @every 1h30m}. */
 public sealed interface Cron permits Calendar, Interval {
-    /** An IllegalArgumentException says what is wrong and what is accepted. */
+    /** Throws IllegalArgumentException with an explanation for invalid text. */
     static Cron parse(String text) {
         String schedule = text.strip();
         if (schedule.startsWith(Interval.WORD)) {
@@ -29,12 +29,12 @@ public sealed interface Cron permits Calendar, Interval {
                 .get(schedule);
         if (fields == null) {
             throw new IllegalArgumentException(
-                    "'" + schedule + "' is none of @hourly, @daily, @weekly, @monthly, @yearly and @every 1h30m");
+                    "'" + schedule + "' is not one of @hourly, @daily, @weekly, @monthly, @yearly or @every 1h30m");
         }
         return Calendar.parse(fields);
     }
 
-    /** The time zone of this name in IANA's database; empty when there is none. */
+    /** Returns the IANA time zone with this name, if any. */
     static Optional<ZoneId> timeZone(String name) {
         try {
             return Optional.of(ZoneId.of(name))
@@ -44,9 +44,9 @@ public sealed interface Cron permits Calendar, Interval {
         }
     }
 
-    /** The first time later than {@code after}; empty when it never comes, like 30 February. */
+    /** Returns the first due time after {@code after}, or empty if none exists (30 February). */
     Optional<Instant> next(Instant after, ZoneId zone);
 
-    /** The last time later than {@code after} and not later than {@code until}, however many lie between. */
+    /** Returns the last due time after {@code after}, up to and including {@code until}. */
     Optional<Instant> latest(Instant after, Instant until, ZoneId zone);
 }

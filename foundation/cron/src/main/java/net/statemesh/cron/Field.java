@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One of the five fields: a list of values and ranges, each with a step or without. */
+/** A cron field: a list of values and ranges with optional steps. */
 enum Field {
     MINUTE("minute", 0, 59, ""),
     HOUR("hour", 0, 23, ""),
     DAY("day of the month", 1, 31, ""),
     MONTH("month", 1, 12, "jan feb mar apr may jun jul aug sep oct nov dec"),
-    /** Sunday is both ends. */
+    /** Both 0 and 7 mean Sunday. */
     WEEKDAY("day of the week", 0, 7, "sun mon tue wed thu fri sat");
 
     private static final Pattern PART = Pattern.compile("(?:[*?]|(\\w{1,3})(?:-(\\w{1,3}))?)(?:/(\\d{1,4}))?");
@@ -29,7 +29,7 @@ enum Field {
         this.names = names;
     }
 
-    /** One bit for each value that the text names. */
+    /** Returns the matching values as a bit set. */
     long values(String text) {
         long values = 0;
         for (String part : text.split(",", -1)) {
@@ -51,12 +51,12 @@ enum Field {
         return values;
     }
 
-    /** Where a range without an end stops: the week has no second Sunday. */
+    /** Returns the end of an open range, which excludes the second Sunday. */
     private int end() {
         return this == WEEKDAY ? most - 1 : most;
     }
 
-    /** Below the least one for what is neither a number nor a name. */
+    /** Returns -1 for an unknown name. */
     private int value(String word) {
         if (word.chars().allMatch(Character::isDigit)) {
             return Integer.parseInt(word);

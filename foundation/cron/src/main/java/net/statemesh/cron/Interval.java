@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** So long after the time before. */
+/** A schedule with a fixed period. */
 record Interval(Duration length) implements Cron {
     static final String WORD = "@every ";
 
