@@ -4,13 +4,11 @@ package net.statemesh.daemon;
 import java.time.Duration;
 
 /**
- * How long to wait after failures in a row: the first pause, doubled with each further failure, never more than the longest.
- *
- * @param first after one failure
- * @param longest after many
+ * An exponential backoff. The delay starts at {@code first} and doubles with each consecutive failure, up to
+ * {@code longest}.
  */
 public record Backoff(Duration first, Duration longest) {
-    /** 2^20 times the first pause: beyond any longest one, and far from overflow. */
+    /** Exceeds any practical limit, and avoids overflow. */
     private static final int MAX_DOUBLINGS = 20;
 
     public Backoff {
@@ -20,11 +18,7 @@ public record Backoff(Duration first, Duration longest) {
         }
     }
 
-    /**
-     * The pause after that many failures.
-     *
-     * @param failuresInARow 0 or less gives no pause
-     */
+    /** Returns the delay after this many consecutive failures, or zero if there were none. */
     public Duration after(int failuresInARow) {
         if (failuresInARow <= 0) {
             return Duration.ZERO;

@@ -8,26 +8,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A loop on a virtual thread of its own that lives as long as its process. A turn may throw whatever it likes: that is recorded, and
- * the next turn comes after a back-off. Only {@link #close()} ends the loop; a thread that ended otherwise would leave a process that
- * looks well and does half of its work.
+ * A background loop on its own virtual thread. Anything that an iteration throws is logged, and the loop continues
+ * after a backoff. Only {@link #close()} stops it, because a dead loop would leave a process that looks healthy but
+ * does only part of its work.
  */
 public final class Daemon implements AutoCloseable {
-    /** Pauses after failed turns. */
+    /** The delays after failed iterations. */
     public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(10));
 
-    /** What is done again and again. */
+    /** One iteration of the loop. */
     @FunctionalInterface
     public interface Turn {
-        /**
-         * May block; is interrupted on close.
-         *
-         * @return how long to rest until the next turn
-         */
+        /** Runs once and returns the delay before the next iteration. It may block, and is interrupted on close. */
         Duration take() throws Exception;
     }
 
-    /** How time passes. */
+    /** Sleeps between iterations; tests replace it. */
     @FunctionalInterface
     interface Rest {
         void take(Duration duration) throws InterruptedException;
@@ -53,11 +49,10 @@ public final class Daemon implements AutoCloseable {
     }
 
     /**
-     * Starts at once.
+     * Starts the loop.
      *
-     * @param name of the thread, and in the log
-     * @param foreseen failures that happen in a healthy program, such as an API server that is away: they are logged without a
-     *     stack trace
+     * @param name names the thread and its log lines
+     * @param foreseen expected failures, such as an unavailable API server, which are logged without a stack trace
      */
     public static Daemon start(String name, Set<Class<? extends Exception>> foreseen, Turn turn) {
         return start(name, foreseen, turn, pause -> TimeUnit.NANOSECONDS.sleep(pause.toNanos()));
@@ -77,7 +72,7 @@ public final class Daemon implements AutoCloseable {
                     rest.take(pause);
                 }
             } catch (InterruptedException e) {
-                // by close, which the condition of the loop sees, or a stray one, which costs no more than a rest
+                // The loop condition detects a close. Any other interrupt only shortens the delay.
                 LOG.trace("daemon={} interrupted", name, e);
             }
         }
@@ -87,7 +82,7 @@ public final class Daemon implements AutoCloseable {
         try {
             Duration pause = turn.take();
             if (failuresInARow > 0) {
-                LOG.info("daemon={} works again after failures={}", name, failuresInARow);
+                LOG.info("daemon={} recovered after failures={}", name, failuresInARow);
             }
             failuresInARow = 0;
             lastFailure = "";
@@ -102,20 +97,20 @@ public final class Daemon implements AutoCloseable {
         }
     }
 
-    /** The same failure again and again is one line in the log. */
+    /** Logs repetitions of the same failure only at debug level. */
     private void record(Throwable failure, Duration pause) {
         String text = failure.toString();
         if (text.equals(lastFailure)) {
             LOG.debug("daemon={} failures={} cause=\"{}\"", name, failuresInARow, text, failure);
         } else if (foreseen.stream().anyMatch(type -> type.isInstance(failure))) {
-            LOG.warn("daemon={} failed, again in {} ms: {}", name, pause.toMillis(), text);
+            LOG.warn("daemon={} failed, retrying in {} ms: {}", name, pause.toMillis(), text);
         } else {
-            LOG.error("daemon={} failed, again in {} ms", name, pause.toMillis(), failure);
+            LOG.error("daemon={} failed, retrying in {} ms", name, pause.toMillis(), failure);
         }
         lastFailure = text;
     }
 
-    /** Interrupts the turn under way and waits for nothing. */
+    /** Interrupts the current iteration without waiting for it. */
     @Override
     public void close() {
         closed = true;

@@ -14,30 +14,30 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One thread with one UDP socket, on which everything of a protocol happens. What one turn throws does not end the others. */
+/** Runs a protocol on one thread with one UDP socket. A runtime exception in an iteration does not stop the loop. */
 public final class DatagramLoop implements AutoCloseable {
-    /** What a protocol does; called on the loop's thread only. */
+    /** The protocol's callbacks, which run only on the loop's thread. */
     public interface Protocol {
-        /** A datagram is the first bytes of a buffer that is used again. */
+        /** Handles the datagram at the start of the buffer, which is reused afterwards. */
         void received(byte[] buffer, int lengthBytes);
 
-        /** After every turn, whatever woke the loop. */
+        /** Called at the end of every iteration. */
         void tick();
 
-        /** Until the next tick; 0 stands for as long as nobody asks. */
+        /** Returns the longest wait until the next tick; 0 means no limit. */
         long waitMillis();
 
-        /** The loop has ended. */
+        /** Called when the loop exits. */
         default void ended() {}
     }
 
     /**
-     * Where and how much.
+     * The settings of the loop.
      *
-     * @param name of the thread
-     * @param socketBufferBytes what the kernel keeps while the thread does not run
-     * @param batch datagrams taken in one turn
-     * @param maxDatagramBytes longer ones are cut
+     * @param name the thread's name
+     * @param socketBufferBytes the size of the kernel's receive buffer
+     * @param batch the most datagrams per iteration
+     * @param maxDatagramBytes longer datagrams are truncated
      */
     public record Settings(
             String name, InetSocketAddress listen, int socketBufferBytes, int batch, int maxDatagramBytes) {}
@@ -54,7 +54,7 @@ public final class DatagramLoop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    /** Listens at once; nothing is read before {@link #start}. */
+    /** Binds the socket. Reading begins with {@link #start}. */
     public DatagramLoop(Settings settings, Protocol protocol) {
         this.settings = settings;
         this.protocol = protocol;
@@ -67,7 +67,7 @@ public final class DatagramLoop implements AutoCloseable {
             selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
         } catch (IOException e) {
-            throw new UncheckedIOException("no UDP socket at " + settings.listen(), e);
+            throw new UncheckedIOException("cannot open a UDP socket at " + settings.listen(), e);
         }
         this.thread = Thread.ofPlatform().name(settings.name()).daemon().unstarted(this::run);
     }
@@ -80,7 +80,7 @@ public final class DatagramLoop implements AutoCloseable {
         return thread.isAlive();
     }
 
-    /** With the port that the kernel chose when none was asked for. */
+    /** Returns the bound address, including a port that the kernel chose. */
     public InetSocketAddress address() {
         try {
             return (InetSocketAddress) channel.getLocalAddress();
@@ -89,13 +89,13 @@ public final class DatagramLoop implements AutoCloseable {
         }
     }
 
-    /** Runs this on the loop's thread, after what was asked for before. */
+    /** Queues a task for the loop's thread. Tasks run in order. */
     public void ask(Runnable request) {
         requests.add(request);
         selector.wakeup();
     }
 
-    /** A datagram that cannot be sent is a lost one. */
+    /** Sends a datagram, and drops it on failure. */
     public void send(InetSocketAddress to, byte[] datagram) {
         try {
             channel.send(ByteBuffer.wrap(datagram), to);
@@ -113,7 +113,7 @@ public final class DatagramLoop implements AutoCloseable {
                 turn();
             }
         } catch (IOException e) {
-            LOG.error("{}: the loop ends", settings.name(), e);
+            LOG.error("{}: the loop has stopped", settings.name(), e);
         } finally {
             protocol.ended();
         }
@@ -127,11 +127,11 @@ public final class DatagramLoop implements AutoCloseable {
             receive();
             protocol.tick();
         } catch (RuntimeException e) {
-            LOG.error("{}: a turn failed", settings.name(), e);
+            LOG.error("{}: an iteration failed", settings.name(), e);
         }
     }
 
-    /** An address that cannot be reached shows up as a failure of the next call: that is no news. */
+    /** Tolerates errors, because an earlier send to an unreachable address can fail the next call. */
     private void receive() {
         for (int i = 0; i < settings.batch(); i++) {
             ByteBuffer datagram = ByteBuffer.wrap(buffer);

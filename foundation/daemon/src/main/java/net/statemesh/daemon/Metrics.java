@@ -17,35 +17,34 @@ import net.statemesh.daemon.StatusPages.Page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /metrics} of a process for Prometheus: figures of its Java runtime and its own. Nothing is gathered before somebody asks for the
- * first time, so that a process whose figures nobody wants pays nothing for them.
+ * Provides the JVM's and the process's own metrics for Prometheus. Collection starts with the first scrape, so unused
+ * metrics cost nothing.
  */
 public final class Metrics implements AutoCloseable {
-    /** Where a process answers with them. */
     public static final String PATH = "/metrics";
 
-    /** Prometheus' text form. */
+    /** The media type of Prometheus' text format. */
     public static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final List<MeterBinder> figures = new ArrayList<>();
+    private final List<MeterBinder> binders = new ArrayList<>();
     private @Nullable JvmGcMetrics collections;
     private @Nullable PrometheusMeterRegistry registry;
 
-    /** Those of the process, which may read what counts already; never null. */
+    /** Takes the process's own metrics, which are bound on the first scrape. */
     public Metrics(MeterBinder... own) {
-        figures.addAll(List.of(own));
+        binders.addAll(List.of(own));
     }
 
-    /** Adds what another part of the process has to say. */
+    /** Adds metrics, also after the first scrape. */
     public synchronized void add(MeterBinder more) {
-        figures.add(more);
+        binders.add(more);
         PrometheusMeterRegistry running = registry;
         if (running != null) {
             more.bindTo(running);
         }
     }
 
-    /** All of them as they are now. */
+    /** Returns the current values in Prometheus' text format. */
     public synchronized String text() {
         PrometheusMeterRegistry running = registry;
         if (running == null) {
@@ -62,7 +61,7 @@ public final class Metrics implements AutoCloseable {
                     new UptimeMetrics())) {
                 runtime.bindTo(running);
             }
-            for (MeterBinder own : figures) {
+            for (MeterBinder own : binders) {
                 own.bindTo(running);
             }
             registry = running;
@@ -70,7 +69,6 @@ public final class Metrics implements AutoCloseable {
         return running.scrape();
     }
 
-    /** The same as a page. */
     public Page page() {
         return new Page(200, TYPE, text());
     }

@@ -14,21 +14,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Plain pages about a process, such as {@code /livez} and {@code /readyz}, for whoever looks after it. One request after the other. */
+/** Serves status endpoints such as {@code /livez} and {@code /readyz} over HTTP, one request at a time. */
 public final class StatusPages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusPages.class);
     private static final int BACKLOG = 16;
 
-    /**
-     * An answer.
-     *
-     * @param status of HTTP: 200, or 503 for "not now"
-     * @param type media type
-     */
+    /** An HTTP response with its status code, media type and body. */
     public record Page(int status, String type, String text) {
         private static final String PLAIN = "text/plain; charset=utf-8";
 
-        /** 200 where {@code good}, else 503. */
+        /** Returns status 200 if {@code good}, and otherwise 503. */
         public static Page verdict(boolean good, String text) {
             return new Page(good ? 200 : 503, PLAIN, text);
         }
@@ -43,8 +38,8 @@ public final class StatusPages implements AutoCloseable {
     }
 
     /**
-     * Starts answering; IOException when the address cannot be used. Somebody else's port on loopback is no such case: then it is another
-     * one, since whoever looks after a process must not keep it from its work.
+     * Starts the server, or throws if the address cannot be bound. If a loopback port is taken, it uses a free one
+     * instead, because monitoring must not keep a process from starting.
      */
     public static StatusPages start(InetSocketAddress address, Map<String, Supplier<Page>> pages) throws IOException {
         StatusPages started = new StatusPages(server(address));
@@ -62,7 +57,7 @@ public final class StatusPages implements AutoCloseable {
                 throw e;
             }
             HttpServer elsewhere = HttpServer.create(new InetSocketAddress(address.getAddress(), 0), BACKLOG);
-            LOG.warn("{} is taken, so the pages about this process are at {}", address, elsewhere.getAddress());
+            LOG.warn("{} is in use, so the status endpoints listen on {}", address, elsewhere.getAddress());
             return elsewhere;
         }
     }
