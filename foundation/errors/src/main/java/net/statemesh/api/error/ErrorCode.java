@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * A stable name for one way to fail. Each room declares its own as constants; the same code stands in output, API Status, Events
- * and JSON.
+ * A stable identifier for one failure. Each module declares its own constants. The same code appears in output, API
+ * Status, Events and JSON.
  *
  * @param code {@code SM-AREA-NNN}
  */

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.error;
 
-/** Who can repair it; decides the exit code of a command. */
+/** The category of an error, which determines a command's exit code. */
 public enum ErrorKind {
-    /** The request is wrong: the user changes it. */
+    /** The user must correct the request. */
     USER(1),
-    /** The platform failed: an operator looks at it. */
+    /** The platform failed and needs an operator. */
     PLATFORM(2),
-    /** It may still happen, but not within the time given. */
+    /** The operation timed out, but may still complete. */
     TIMEOUT(3),
-    /** The caller may not do this. */
+    /** The caller lacks permission. */
     NOT_AUTHORISED(4);
 
     private final int exitCode;
@@ -18,7 +18,6 @@ public enum ErrorKind {
         this.exitCode = exitCode;
     }
 
-    /** Exit code of a command that ends with such an error. */
     public int exitCode() {
         return exitCode;
     }

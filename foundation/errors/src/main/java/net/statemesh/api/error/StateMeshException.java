@@ -4,7 +4,7 @@ package net.statemesh.api.error;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A failure that a person will read: one sentence, the evidence as the system saw it, and what to do next. */
+/** A user-facing failure with a code, a one-sentence message, evidence and next steps. */
 public class StateMeshException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -28,17 +28,17 @@ public class StateMeshException extends RuntimeException {
         return code;
     }
 
-    /** One sentence without the code: names the field, the value and what would be accepted. */
+    /** Returns the message without the code. It should name the field, its value and the accepted values. */
     public String sentence() {
         return String.valueOf(getMessage());
     }
 
-    /** Lines that show the cause as the system saw it, for example the last lines of a log. */
+    /** Returns lines that show the cause, such as the end of a log. */
     public List<String> evidence() {
         return evidence;
     }
 
-    /** What the reader can do now, most useful first. */
+    /** Returns the suggested next steps, most useful first. */
     public List<String> next() {
         return next;
     }
