@@ -9,9 +9,9 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 
 /**
- * Names a server certificate is valid for (RFC 5280, 4.2.1.6).
+ * The subject alternative names of a certificate (RFC 5280, 4.2.1.6).
  *
- * @param dnsNames lower case, may start with {@code *.}
+ * @param dnsNames in lower case; each may start with {@code *.}
  */
 public record AlternativeNames(List<String> dnsNames, List<InetAddress> addresses) {
     private static final String WILDCARD = "*.";
@@ -23,7 +23,7 @@ public record AlternativeNames(List<String> dnsNames, List<InetAddress> addresse
         for (String name : dnsNames) {
             if (!DnsNames.isName(name.startsWith(WILDCARD) ? name.substring(WILDCARD.length()) : name)) {
                 throw new IllegalArgumentException(
-                        "a certificate names a DNS name in lower case, or *. and a DNS name: '" + name + "'");
+                        "a certificate's DNS name must be in lower case, optionally with the prefix *.: '" + name + "'");
             }
         }
     }

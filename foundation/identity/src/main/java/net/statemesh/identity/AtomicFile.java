@@ -5,11 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
-/**
- * For programs written against earlier versions.
- *
- * @deprecated files have nothing to do with identities: {@link net.statemesh.machine.AtomicFile}
- */
+/** Remains for compatibility with earlier versions. @deprecated use {@link net.statemesh.machine.AtomicFile} */
 @Deprecated(forRemoval = false)
 public final class AtomicFile {
     public static final Set<PosixFilePermission> OWNER_ONLY = net.statemesh.machine.AtomicFile.OWNER_ONLY;

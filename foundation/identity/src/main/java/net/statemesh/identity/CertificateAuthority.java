@@ -30,11 +30,10 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * A root that signs end-entity certificates directly (EC P-256, SHA-256; path length 0). Clock and randomness are handed in.
- * Safe for use by several threads.
+ * A root CA that signs end-entity certificates directly (EC P-256, SHA-256, path length 0). This class is thread-safe.
  */
 public final class CertificateAuthority {
-    /** Certificates start a little in the past, so that a peer whose clock is behind accepts them. */
+    /** Certificates are backdated by this much, so that a peer with a slow clock accepts them. */
     public static final Duration BACKDATED = Duration.ofMinutes(5);
 
     private static final int SERIAL_BITS = 128;
@@ -51,10 +50,10 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Makes a new root.
+     * Creates a root CA.
      *
-     * @param permittedDomains DNS subtrees its certificates may be valid for (name constraints, RFC 5280, 4.2.1.10; then no
-     *     addresses at all); empty for an authority that also names machines by address
+     * @param permittedDomains the DNS name constraints (RFC 5280, 4.2.1.10), which also exclude all IP addresses;
+     *     empty for an unconstrained CA
      */
     public static CertificateAuthority create(
             String commonName, List<String> permittedDomains, Duration validity, Clock clock, SecureRandom random) {
@@ -80,12 +79,12 @@ public final class CertificateAuthority {
         }
     }
 
-    /** Reads an authority that {@link #store} wrote. */
+    /** Reads a CA that {@link #store} wrote. */
     public static CertificateAuthority load(Path certificateFile, Path keyFile, Clock clock, SecureRandom random) {
         return new CertificateAuthority(Identity.load(certificateFile, keyFile), clock, random);
     }
 
-    /** Reads the authority, or makes and stores it when its certificate file does not exist yet. */
+    /** Reads the CA, or creates and stores it if its certificate file does not exist. */
     public static CertificateAuthority loadOrCreate(
             Path certificateFile,
             Path keyFile,
@@ -102,28 +101,28 @@ public final class CertificateAuthority {
         return made;
     }
 
-    /** Writes certificate and key, both 0600. */
+    /** Writes the certificate and the key with mode 0600. */
     public void store(Path certificateFile, Path keyFile) {
         root.store(certificateFile, keyFile);
     }
 
-    /** Certificate and key of the root, to be kept elsewhere. */
+    /** Returns the root's certificate and key. */
     public Identity identity() {
         return root;
     }
 
-    /** The root certificate: what peers trust. */
+    /** Returns the root certificate, which peers trust. */
     public X509Certificate certificate() {
         return root.certificate();
     }
 
-    /** Makes a fresh key and a certificate for it. */
+    /** Generates a key and issues a certificate for it. */
     public Identity issue(Subject subject, AlternativeNames names, Usage usage, Duration validity) {
         KeyPair keys = generateKeys(random);
         return new Identity(List.of(sign(keys.getPublic(), subject, names, usage, validity)), keys.getPrivate());
     }
 
-    /** Signs the key of a verified request for what the caller decided, whatever the request asked for. */
+    /** Signs the request's key, and ignores the subject and names that it asks for. */
     public X509Certificate sign(
             CertificateRequest request, Subject subject, AlternativeNames names, Usage usage, Duration validity) {
         return sign(request.key(), subject, names, usage, validity);
@@ -161,14 +160,14 @@ public final class CertificateAuthority {
         }
     }
 
-    /** A fresh EC P-256 key pair. */
+    /** Generates an EC P-256 key pair. */
     public static KeyPair generateKeys(SecureRandom random) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), random);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw IdentityErrors.notSigned("this Java runtime makes no EC P-256 keys", e);
+            throw IdentityErrors.notSigned("this Java runtime cannot generate EC P-256 keys", e);
         }
     }
 

@@ -28,13 +28,13 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate signing request (PKCS #10, RFC 2986) whose signature was checked: its sender holds the key. What it asks for is
- * a wish; the authority decides what it signs.
+ * A certificate signing request (PKCS #10, RFC 2986). {@link #parse} verifies that the sender holds the key. The
+ * requested subject and names are untrusted: the CA decides what it signs.
  */
 public record CertificateRequest(Subject subject, AlternativeNames names, PublicKey key) {
     private static final int MAX_REQUEST_CHARS = 16 << 10;
 
-    /** PEM text of a request for {@code keys}. */
+    /** Returns a request for {@code keys} in PEM form. */
     public static String create(KeyPair keys, Subject subject, AlternativeNames names) {
         try {
             var builder = new JcaPKCS10CertificationRequestBuilder(subject.toX500(), keys.getPublic());

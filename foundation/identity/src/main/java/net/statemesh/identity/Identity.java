@@ -16,13 +16,13 @@ import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * What a process shows to prove who it is.
+ * A certificate chain and its private key, with which a process authenticates.
  *
- * @param chain own certificate first, then intermediates; the root is left out
- * @param key private key of the first certificate; never printed
+ * @param chain the leaf first, then intermediates, without the root
+ * @param key the leaf's private key, which is never printed
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key) {
-    /** Part of the lifetime after which a new certificate should be asked for. */
+    /** A certificate is due for renewal after this many thirds of its lifetime. */
     private static final int ROTATE_AFTER_THIRDS = 2;
 
     public Identity {
@@ -45,7 +45,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         return identity;
     }
 
-    /** Of PEM text with a chain and its key; empty for any other. */
+    /** Parses a chain and its key in PEM form. Returns empty if they are invalid or do not match. */
     public static Optional<Identity> parse(String chain, String key) {
         try {
             List<X509Certificate> certificates = PemFiles.parseCertificates(chain.getBytes(StandardCharsets.US_ASCII));
@@ -58,23 +58,21 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    /** Writes both files 0600, the key first: a certificate never stands without its key. */
+    /** Writes both files with mode 0600. The key comes first, so that a certificate never exists without one. */
     public void store(Path certificateFile, Path keyFile) {
         PemFiles.writeKey(keyFile, key);
         PemFiles.writeCertificates(certificateFile, chain);
     }
 
-    /** The certificate of this identity. */
     public X509Certificate certificate() {
         return chain.getFirst();
     }
 
-    /** Common name and organizations of {@link #certificate()}. */
     public Subject subject() {
         return Subject.of(certificate());
     }
 
-    /** Whether two thirds of the lifetime have passed: time to rotate. */
+    /** Returns whether two thirds of the lifetime have passed, so that renewal is due. */
     public boolean expiresSoon(Instant now) {
         Instant start = certificate().getNotBefore().toInstant();
         Duration lifetime = Duration.between(start, certificate().getNotAfter().toInstant());

@@ -8,7 +8,7 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
-/** What can go wrong with certificates, keys and the files that hold them. */
+/** The error codes for certificates, keys and their files. */
 public final class IdentityErrors {
     /** A certificate or key file is missing, unreadable or not PEM. */
     public static final ErrorCode UNREADABLE = new ErrorCode("SM-IDENTITY-001", ErrorKind.PLATFORM);
@@ -18,9 +18,9 @@ public final class IdentityErrors {
     public static final ErrorCode MISMATCH = new ErrorCode("SM-IDENTITY-003", ErrorKind.PLATFORM);
     /** A certificate signing request is malformed or does not prove that its sender holds the key. */
     public static final ErrorCode BAD_REQUEST = new ErrorCode("SM-IDENTITY-004", ErrorKind.USER);
-    /** The authority may not or cannot sign this. */
+    /** The CA could not create a key, request or certificate. */
     public static final ErrorCode NOT_SIGNED = new ErrorCode("SM-IDENTITY-005", ErrorKind.PLATFORM);
-    /** A process that is to act as the account of its pod is in none. */
+    /** The process needs a pod's service account, but does not run in a pod with one. */
     public static final ErrorCode NO_POD = new ErrorCode("SM-IDENTITY-006", ErrorKind.USER);
 
     private IdentityErrors() {}
@@ -35,7 +35,7 @@ public final class IdentityErrors {
                 cause);
     }
 
-    /** Also for files that lie beside those with keys. */
+    /** Reports a failed write of a key, a certificate or a file beside them. */
     public static StateMeshException unwritable(Path file, Throwable cause) {
         return new StateMeshException(
                 UNWRITABLE,

@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 import net.statemesh.machine.AtomicFile;
 
-/** Files that fail with this room's error. */
+/** Writes files atomically, and reports failures with this module's error code. */
 final class IdentityFiles {
     private IdentityFiles() {}
 

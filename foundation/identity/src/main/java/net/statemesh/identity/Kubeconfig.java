@@ -12,16 +12,16 @@ import java.util.List;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * What a Kubernetes client needs to reach one API server as one identity.
+ * A kubeconfig for one API server and one identity.
  *
- * @param name of the cluster and of the context, for example the zone's name
- * @param user name of the user entry
+ * @param name the name of the cluster and the context, for example the zone's name
+ * @param user the name of the user entry
  * @param server for example {@code https://127.0.0.1:6440}
- * @param namespace used when a command names none
+ * @param namespace the default namespace
  */
 public record Kubeconfig(
         String name, String user, URI server, X509Certificate authority, Identity client, String namespace) {
-    /** The file as text, with the client key in it: a secret. */
+    /** Returns the YAML, which contains the private key and must stay secret. */
     public String render() {
         return Serialization.asYaml(new ConfigBuilder()
                 .withApiVersion("v1")
@@ -52,7 +52,7 @@ public record Kubeconfig(
                 .build());
     }
 
-    /** Writes the file 0600, whole or not at all. */
+    /** Writes the file atomically with mode 0600. */
     public void store(Path file) {
         IdentityFiles.write(file, render().getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
     }

@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.machine.AtomicFile;
 
-/** Certificates and keys as PEM text (RFC 7468): certificate chains leaf first, private keys as PKCS #8. */
+/** Reads and writes PEM (RFC 7468): certificate chains with the leaf first, and private keys as PKCS #8. */
 public final class PemFiles {
-    /** More than any chain we sign; keeps a wrong path from filling memory. */
+    /** Exceeds any real chain, and keeps a wrong path from exhausting memory. */
     static final int MAX_PEM_BYTES = 1 << 20;
 
     private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
@@ -31,7 +31,7 @@ public final class PemFiles {
 
     private PemFiles() {}
 
-    /** Reads every certificate of a file, in order; at least one. */
+    /** Reads all certificates of a file in order, and fails if there is none. */
     public static List<X509Certificate> readCertificates(Path file) {
         try {
             List<X509Certificate> certificates = parseCertificates(readBounded(file));
@@ -59,7 +59,7 @@ public final class PemFiles {
         IdentityFiles.write(file, text(chain).getBytes(StandardCharsets.US_ASCII), AtomicFile.OWNER_ONLY);
     }
 
-    /** Writes certificates that everybody may read, for example the CA that customers trust. */
+    /** Writes world-readable certificates, such as the CA that customers trust. */
     public static void publishCertificates(Path file, List<X509Certificate> chain) {
         IdentityFiles.write(file, text(chain).getBytes(StandardCharsets.US_ASCII), AtomicFile.READABLE_BY_ALL);
     }
@@ -69,7 +69,6 @@ public final class PemFiles {
         IdentityFiles.write(file, text(key).getBytes(StandardCharsets.US_ASCII), AtomicFile.OWNER_ONLY);
     }
 
-    /** PEM text of a chain. */
     public static String text(List<X509Certificate> chain) {
         StringBuilder pem = new StringBuilder();
         for (X509Certificate certificate : chain) {
@@ -82,7 +81,7 @@ public final class PemFiles {
         return pem.toString();
     }
 
-    /** PEM text of a private key: a secret. */
+    /** Returns the key in PEM form, which must stay secret. */
     public static String text(PrivateKey key) {
         return block("PRIVATE KEY", key.getEncoded());
     }
@@ -93,7 +92,7 @@ public final class PemFiles {
                 .replace(System.lineSeparator(), "\n");
     }
 
-    /** Empty for a text without one. */
+    /** Returns empty if the text contains no private key. */
     static Optional<PrivateKey> parseKey(String pem) throws GeneralSecurityException {
         Matcher block = KEY_BLOCK.matcher(pem);
         return block.find()

@@ -12,14 +12,17 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.NameConstraints;
 
-/** Name constraints of an authority that people put into their browsers: it can vouch for its own domains and nothing else. */
+/** Handles the name constraints that limit a CA to its own domains, so that users can trust it in their browsers. */
 public final class PermittedDomains {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
 
     private PermittedDomains() {}
 
-    /** What an authority can vouch for: names at or below these domains. Empty where nothing, or not everybody, holds it to them. */
+    /**
+     * Returns the domains to which a CA is limited, including subdomains. The list is empty unless the constraint
+     * exists and is critical.
+     */
     public static List<String> of(X509Certificate authority) {
         Set<String> critical = authority.getCriticalExtensionOIDs();
         if (critical == null || !critical.contains(Extension.nameConstraints.getId())) {
@@ -40,12 +43,12 @@ public final class PermittedDomains {
         GeneralSubtree[] permitted = domains.stream()
                 .map(domain -> new GeneralSubtree(new GeneralName(GeneralName.dNSName, domain)))
                 .toArray(GeneralSubtree[]::new);
-        // a constraint on DNS names says nothing about addresses: exclude all of them
+        // DNS constraints do not restrict IP addresses, so exclude all of those.
         return new NameConstraints(
                 permitted, new GeneralSubtree[] {everyAddress(IPV4_BYTES), everyAddress(IPV6_BYTES)});
     }
 
-    /** Address and mask, both zero. */
+    /** A zero address with a zero mask matches all addresses. */
     private static GeneralSubtree everyAddress(int addressBytes) {
         return new GeneralSubtree(
                 new GeneralName(GeneralName.iPAddress, new DEROctetString(new byte[2 * addressBytes])));

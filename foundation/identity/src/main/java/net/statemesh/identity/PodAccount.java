@@ -12,8 +12,8 @@ import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Who a process is that runs in a pod: the pod's service account, with what Kubernetes puts into every container (documentation of
- * Kubernetes, "Accessing the Kubernetes API from a Pod").
+ * Configures a Kubernetes client with the service account of the current pod. See "Accessing the Kubernetes API from a
+ * Pod" in the Kubernetes documentation.
  */
 public final class PodAccount {
     private static final Path FOLDER = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -22,7 +22,7 @@ public final class PodAccount {
 
     private PodAccount() {}
 
-    /** Access to the pod's own cluster; {@link IdentityErrors#NO_POD} outside one. */
+    /** Returns the configuration, or fails with {@link IdentityErrors#NO_POD} outside a pod. */
     public static Config access() {
         return access(System.getenv(), FOLDER);
     }
@@ -34,7 +34,7 @@ public final class PodAccount {
         if (host == null || port == null || !Files.isReadable(token)) {
             throw new StateMeshException(
                     IdentityErrors.NO_POD,
-                    "this process is in no pod with a service account.",
+                    "this process does not run in a pod with a service account.",
                     List.of(HOST + " is " + (host == null ? "not set" : host), token + " is needed, too"),
                     List.of("give a kubeconfig", "or set automountServiceAccountToken: true in the pod"));
         }
@@ -46,7 +46,7 @@ public final class PodAccount {
                 .build();
     }
 
-    /** At each request: the kubelet writes a new one before the old one expires. */
+    /** Runs for each request, because the kubelet rotates the token. */
     private static String read(Path token) {
         try {
             return Files.readString(token).strip();

@@ -11,15 +11,15 @@ import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
 /**
- * Who a certificate speaks for, as Kubernetes reads it.
+ * The subject of a certificate, as Kubernetes interprets it.
  *
  * @param commonName the user name, for example {@code system:node:node-1}
  * @param organizations the groups, for example {@code system:nodes}
  */
 public record Subject(String commonName, List<String> organizations) {
-    /** Upper bound of X.520 for both attributes. */
+    /** The X.520 limit for both attributes. */
     static final int MAX_ATTRIBUTE_CHARS = 64;
-    /** Nothing that another reader of the certificate could take for something else. */
+    /** Excludes characters that another parser could interpret differently. */
     private static final String PLAIN = "[^\\p{Cntrl}\\\\]*";
 
     public Subject {
@@ -42,7 +42,7 @@ public record Subject(String commonName, List<String> organizations) {
         return of(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
     }
 
-    /** The subject of a parsed certificate or request; attributes other than CN and O are left out. */
+    /** Ignores all attributes except CN and O. */
     static Subject of(X500Name name) {
         String commonName = values(name, BCStyle.CN).stream().findFirst().orElse("");
         return new Subject(commonName, values(name, BCStyle.O));

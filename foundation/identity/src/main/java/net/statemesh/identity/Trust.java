@@ -9,7 +9,7 @@ import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Judges chains of certificates by roots that are given, and by no others. */
+/** Creates trust managers that trust only the given root certificates. */
 public final class Trust {
     private Trust() {}
 

@@ -4,7 +4,7 @@ package net.statemesh.identity;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/** Which end of a TLS connection a certificate may be used on. */
+/** The TLS roles for which a certificate is valid. */
 public enum Usage {
     CLIENT,
     SERVER,
