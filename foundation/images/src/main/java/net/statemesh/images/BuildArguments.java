@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Hands values of {@code ARG}s to buildah by its environment, which other users of the machine cannot read. Pure. */
+/** Passes {@code ARG} values to buildah through its environment, which other users cannot read. */
 record BuildArguments(List<String> flags, Map<String, String> environment) {
-    /** In buildah's environment these would steer buildah itself or what it starts, so they have to go by its argument list. */
-    private static final Pattern STEERING = Pattern.compile(
+    /** These variables would affect buildah or its children, so they are passed as arguments instead. */
+    private static final Pattern RESERVED_NAMES = Pattern.compile(
             "PATH|HOME|USER|TMP(DIR)?|LANG(UAGE)?|TZ(DIR)?|(ALL|FTP|HTTPS?|NO)_PROXY|SOURCE_DATE_EPOCH|REGISTRY_AUTH_FILE"
                     + "|GO(DEBUG|GC|MAXPROCS|MEMLIMIT|TRACEBACK)|(LOC|NLS)PATH|HOSTALIASES|LOCALDOMAIN|NOTIFY_SOCKET|GNUPGHOME"
                     + "|(_|LD_|LC_|GLIBC_|GCONV_|MALLOC_|RES_|XDG_|DBUS_|LISTEN_|SSL_CERT_|SSH_AUTH_|GIT_(CONFIG|SSH|EXEC|PROXY|ASKPASS)"
@@ -21,7 +21,7 @@ record BuildArguments(List<String> flags, Map<String, String> environment) {
         List<String> flags = new ArrayList<>();
         Map<String, String> environment = new HashMap<>();
         arguments.forEach((name, value) -> {
-            if (STEERING.matcher(name).matches()) {
+            if (RESERVED_NAMES.matcher(name).matches()) {
                 flags.add("--build-arg=" + name + "=" + value);
             } else {
                 flags.add("--build-arg=" + name);

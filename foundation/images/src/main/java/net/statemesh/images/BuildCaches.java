@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What package managers and compilers keep between builds: a folder for each of the last {@value KeptBuilds#MAX_APPLICATIONS}
- * applications. None is shared, so that the build of one cannot slip anything into that of another.
+ * Keeps a package and compiler cache folder for each of the last {@value KeptBuilds#MAX_APPLICATIONS} applications.
+ * Caches are not shared, so one build cannot poison another.
  */
 record BuildCaches(Path root) {
-    /** Makes the cache of an application, or finds it, and lets go of those that were not used for longest. */
+    /** Returns an application's cache, creating it if necessary, and evicts the least recently used ones. */
     Path of(String repository) throws IOException {
         Files.setPosixFilePermissions(Files.createDirectories(root), PosixFilePermissions.fromString("rwx------"));
         Path cache = Files.createDirectories(root.toAbsolutePath().resolve(repository.replace('/', '_')));
-        // builds run as another user; those of this machine do not get past the folder above
+        // Builds run as another user. The parent folder keeps local users out.
         Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.setLastModifiedTime(cache, FileTime.from(Instant.now()));
         List<Path> unused;
@@ -31,7 +31,7 @@ record BuildCaches(Path root) {
                     .toList();
         }
         for (Path folder : unused) {
-            new Buildah().unshared("rm", "-rf", folder.toString()); // its files are that other user's
+            new Buildah().unshared("rm", "-rf", folder.toString()); // the build's user owns the files
         }
         return cache;
     }

@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the author of a Dockerfile should know, and buildah does not say, or says to nobody. */
+/** Finds advice for the author of a Dockerfile that buildah omits or buries in its log. */
 final class BuildHints {
     private static final Pattern HERE_DOCUMENT =
             Pattern.compile("^\\s*(COPY|ADD|RUN)\\s.*<<-?[\"']?\\w+", Pattern.MULTILINE | Pattern.CASE_INSENSITIVE);
     private static final String KNOWS_HERE_DOCUMENTS = "1.35";
     private static final Pattern WARNING = Pattern.compile("^\\[Warning] .*|.* level=warning msg=.*");
-    /** An ARG without a value, as it is meant. */
+    /** Marks the warning about an ARG without a value, which is harmless. */
     private static final String NO_ARGUMENT = "build argument. Try adding";
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s\"',;&|=\\[\\]]+");
@@ -37,7 +37,7 @@ final class BuildHints {
         this.dockerfile = dockerfile;
     }
 
-    /** What to do next. */
+    /** Returns the suggested next steps. */
     List<String> afterFailure() throws IOException {
         List<String> next = new ArrayList<>();
         String text = dockerfile();
@@ -47,11 +47,15 @@ final class BuildHints {
                     + ": write the lines into a file and COPY it, or build elsewhere and deploy with --image REF");
         }
         next.addAll(windowsScripts(text));
-        next.add("put the Dockerfile right and deploy again");
+        next.add("fix the Dockerfile and deploy again");
         return next;
     }
 
-    /** @param config how the image is run */
+    /**
+     * Returns the warnings for a successful build.
+     *
+     * @param config the image's runtime configuration
+     */
     List<String> warnings(List<String> buildLog, JsonNode config) throws IOException {
         List<String> warnings = new ArrayList<>(buildLog.stream()
                 .filter(line -> WARNING.matcher(line).matches() && !line.contains(NO_ARGUMENT))
@@ -62,8 +66,8 @@ final class BuildHints {
     }
 
     /**
-     * Scripts that {@code text} names and that nothing can start, as their first line ends as on Windows: the kernel then looks for a
-     * program whose name ends with a carriage return, and says "no such file or directory".
+     * Finds scripts named in {@code text} whose shebang line ends with CRLF. The kernel takes the carriage return as
+     * part of the interpreter's name, and reports "no such file or directory".
      */
     private List<String> windowsScripts(String text) throws IOException {
         Set<String> named = new HashSet<>();
@@ -76,7 +80,7 @@ final class BuildHints {
                             + " (in git: `*.sh text eol=lf` in .gitattributes)")
                     .toList();
         } catch (UncheckedIOException e) {
-            return List.of(); // a folder that cannot be read: buildah has said so
+            return List.of(); // buildah has already reported the unreadable folder
         }
     }
 

@@ -11,11 +11,11 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a folder is built by a Dockerfile.
+ * The options of a Dockerfile build.
  *
  * @param dockerfile relative to the folder, or absolute
- * @param target the stage to end with; null: the last one
- * @param arguments values for its {@code ARG}s
+ * @param target the stage to build; null for the last one
+ * @param arguments the values of its {@code ARG}s
  */
 public record BuildOptions(Path dockerfile, @Nullable String target, Map<String, String> arguments) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*");

@@ -36,7 +36,7 @@ final class Buildah {
                         "--image REF of an image built elsewhere"));
     }
 
-    /** Gives what it said, or fails with the last lines of that. */
+    /** Returns the output, or throws with its last lines. */
     List<String> run(String... arguments) throws IOException {
         Run run = attempt(arguments);
         if (run.problem().isEmpty()) {
@@ -46,10 +46,10 @@ final class Buildah {
     }
 
     /**
-     * What came of one run.
+     * The result of one run.
      *
-     * @param problem empty when it succeeded
-     * @param lines the last that it said, whatever bytes were in them
+     * @param problem empty on success
+     * @param lines the tail of the output
      */
     record Run(String problem, List<String> lines) {}
 
@@ -57,16 +57,16 @@ final class Buildah {
         return attempt(List.of(arguments), Map.of());
     }
 
-    /** @param environment beside that of this process */
+    /** Adds {@code environment} to this process's environment. */
     Run attempt(List<String> arguments, Map<String, String> environment) throws IOException {
         List<String> command = new ArrayList<>(List.of(PROGRAM));
         command.addAll(arguments);
         return start(command, environment);
     }
 
-    /** Runs another program where buildah's mounts can be seen and the files of its containers' users changed. */
+    /** Runs a command in buildah's user namespace, where it can see buildah's mounts and change container files. */
     Run unshared(String... command) throws IOException {
-        // root needs no namespace for that, and has no ids for one: `unshare` would start itself over and over
+        // Root needs no namespace and has no subordinate ids, so `unshare` would re-execute itself forever.
         boolean root = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         List<String> all = new ArrayList<>(root ? List.of() : List.of(PROGRAM, "unshare"));
         all.addAll(List.of(command));
@@ -78,7 +78,7 @@ final class Buildah {
         process.environment().putAll(environment);
         try {
             SystemProgram.Result ended = SystemProgram.of(process).limit(LIMIT).run();
-            // compilers quote sources in whatever encoding those have: what is no UTF-8 has been replaced
+            // Compilers may print any encoding. Invalid UTF-8 has been replaced.
             return new Run(problem(ended), ended.output().lines().toList());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

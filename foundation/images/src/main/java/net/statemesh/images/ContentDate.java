@@ -8,19 +8,21 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * A date that stands for a file's contents. Web servers make a file's ETag of its date and length, and images have no clock: so the date
- * says whether the contents are others (but for one change in 2^30), and is the same on every machine.
+ * Derives a file's modification time from its content. Web servers compute ETags from time and length, but reproducible
+ * images cannot use the clock. This time is the same on every machine, and misses only one content change in 2^30.
  */
 final class ContentDate {
     private static final int BUFFER_BYTES = 64 << 10;
-    /** From 1970-01-02, as tar doubts the day before, to 2004: programs warn of dates that are still to come. */
+    /**
+     * Times range from 1970-01-02, because tar warns about earlier ones, to 2004, because tools warn about future ones.
+     */
     private static final long FIRST_SECOND = 86_400;
 
     private static final long SPAN_MASK = (1L << 30) - 1;
 
     private ContentDate() {}
 
-    /** In seconds since 1970. */
+    /** Returns seconds since 1970. */
     static long of(Path file) throws IOException {
         CRC32C sum = new CRC32C(); // faster than the disk
         byte[] buffer = new byte[BUFFER_BYTES];

@@ -26,7 +26,7 @@ public record Digest(String value) {
         return ofHash(sha256().digest(content));
     }
 
-    /** The digest of what {@code sha256} has been given. */
+    /** Completes the hash and returns its digest. */
     public static Digest finish(MessageDigest sha256) {
         return ofHash(sha256.digest());
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a folder with a Dockerfile by buildah and pushes the image. */
+/** Builds a folder's Dockerfile with buildah and pushes the image. */
 public final class DockerfileBuild {
     /**
      * Credentials for the registry. Certificates and the key are in PEM.
@@ -35,11 +35,11 @@ public final class DockerfileBuild {
     }
 
     /**
-     * What was built.
+     * The result of a build.
      *
-     * @param name under which nodes pull it: {@code registry/repository@sha256:…}
-     * @param exposedPorts TCP ports that the image says it listens on, lowest first
-     * @param warnings what its author should know, though it was built
+     * @param name the reference that nodes pull: {@code registry/repository@sha256:…}
+     * @param exposedPorts the declared TCP ports, in ascending order
+     * @param warnings advice for the image's author
      * @param volumes paths that the image declares with {@code VOLUME}
      */
     public record Built(String name, List<Integer> exposedPorts, List<String> warnings, List<String> volumes) {
@@ -75,17 +75,20 @@ public final class DockerfileBuild {
         Buildah.require();
     }
 
-    /** As {@link #build}; gives the image's name alone. */
+    /** Like {@link #build}, but returns only the image's name. */
     public static String push(Path folder, String registry, String repository, Credentials credentials) {
         return build(folder, registry, repository, credentials).name();
     }
 
-    /** By the folder's {@code Dockerfile}, to its last stage. */
+    /** Builds the last stage of the folder's {@code Dockerfile}. */
     public static Built build(Path folder, String registry, String repository, Credentials credentials) {
         return build(folder, BuildOptions.USUAL, registry, repository, credentials);
     }
 
-    /** Steps of the last build of {@code repository} whose input is the same are not done again: then the image is the same, too. */
+    /**
+     * Builds and pushes the image. It reuses unchanged steps from the last build of {@code repository}, so equal inputs
+     * give the same image.
+     */
     public static Built build(
             Path folder, BuildOptions options, String registry, String repository, Credentials credentials) {
         Path source = folder.toAbsolutePath();
@@ -104,7 +107,7 @@ public final class DockerfileBuild {
                         .push(work, registry, credentials));
     }
 
-    /** What needs a folder for files of its own. */
+    /** A task that needs a temporary folder. */
     interface Work<T> {
         T in(Path work) throws IOException;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
-/** A program of this machine that is copied into an image. */
+/** Checks the host's executables before they are copied into an image. */
 final class HostProgram {
     private static final int ELF_MAGIC = 0x7F454C46;
     private static final int HEADER_BYTES = 64;
@@ -20,7 +20,7 @@ final class HostProgram {
 
     private HostProgram() {}
 
-    /** Returns {@code file}, or says which {@code debianPackages} have it, and what else is needed with it. */
+    /** Returns {@code file}, or throws an error that names the Debian packages to install. */
     static Path present(Path file, String debianPackages) {
         if (!Files.isReadable(file)) {
             throw missing(file + " is missing.", debianPackages, null);
@@ -28,7 +28,7 @@ final class HostProgram {
         return file;
     }
 
-    /** As {@link #present}, for a program that is statically linked. */
+    /** Like {@link #present}, but also requires static linking. */
     static Path statically(Path program, String debianPackages) {
         present(program, debianPackages);
         try {
@@ -47,7 +47,7 @@ final class HostProgram {
             if (header.getInt(0) != ELF_MAGIC) {
                 return false;
             }
-            header.order(ByteOrder.LITTLE_ENDIAN); // every architecture that a node may have
+            header.order(ByteOrder.LITTLE_ENDIAN); // true of all supported architectures
             long segments = header.getLong(32);
             int segmentBytes = Short.toUnsignedInt(header.getShort(54));
             int count = Math.min(MAX_SEGMENTS, Short.toUnsignedInt(header.getShort(56)));

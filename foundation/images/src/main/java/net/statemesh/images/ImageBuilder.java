@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Describes an image and packs it. The same calls with the same contents give the same digest, on every machine with the same
- * compression library. Not thread-safe; {@link #build} once.
+ * Builds an image from files. The same calls and contents give the same digest on every machine with the same
+ * compression library. It is not thread-safe, and {@link #build} may be called once.
  */
 public final class ImageBuilder {
     private final List<LayerContents> layers = new ArrayList<>(List.of(new LayerContents()));
@@ -25,7 +25,7 @@ public final class ImageBuilder {
     private String user = "";
     private String workingDirectory = "/";
 
-    /** Adds a file of the image from a file of this machine. */
+    /** Copies a local file into the image. */
     public ImageBuilder file(String path, Path source, int mode) {
         layers.getLast().file(path, source, mode);
         return this;
@@ -42,13 +42,13 @@ public final class ImageBuilder {
         return this;
     }
 
-    /** Only needed for an empty directory or one with another mode than 0755. */
+    /** Adds a directory. This is needed only if it is empty or its mode is not 0755. */
     public ImageBuilder directory(String path, int mode) {
         layers.getLast().directory(path, mode);
         return this;
     }
 
-    /** What follows goes to a layer of its own; layers that stay the same are stored and moved once. */
+    /** Starts a new layer. Unchanged layers are stored and transferred only once. */
     public ImageBuilder nextLayer() {
         layers.add(new LayerContents());
         return this;
@@ -91,7 +91,7 @@ public final class ImageBuilder {
         return this;
     }
 
-    /** Numeric user and group, {@code 65532:65532}, so that no passwd file is needed. */
+    /** Sets a numeric user and group, such as {@code 65532:65532}, which needs no passwd file. */
     public ImageBuilder user(String userAndGroup) {
         user = userAndGroup;
         return this;
@@ -125,7 +125,7 @@ public final class ImageBuilder {
         }
     }
 
-    /** Those that have something in them. */
+    /** Returns the non-empty layers. */
     List<LayerContents> layers() {
         List<LayerContents> filled =
                 layers.stream().filter(layer -> !layer.isEmpty()).toList();
@@ -149,7 +149,7 @@ public final class ImageBuilder {
         }
     }
 
-    /** @param lastLayer index of the layer that failed */
+    /** Deletes the layer files up to and including the failed one. */
     private static void discard(Path spool, int lastLayer) {
         try {
             for (int layer = 0; layer <= lastLayer; layer++) {

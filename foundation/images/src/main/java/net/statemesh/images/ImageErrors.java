@@ -4,7 +4,7 @@ package net.statemesh.images;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 
-/** What can go wrong between a folder and an image in the registry. */
+/** The error codes for building and pushing images. */
 public final class ImageErrors {
     /** A path inside the image, a reference or a setting of the image is malformed. */
     public static final ErrorCode INVALID = new ErrorCode("SM-IMAGE-001", ErrorKind.USER);
@@ -16,11 +16,11 @@ public final class ImageErrors {
     public static final ErrorCode PROGRAM_MISSING = new ErrorCode("SM-IMAGE-004", ErrorKind.USER);
     /** The Dockerfile did not build. */
     public static final ErrorCode BUILD_FAILED = new ErrorCode("SM-IMAGE-005", ErrorKind.USER);
-    /** The registry did not answer. */
+    /** The registry did not respond. */
     public static final ErrorCode REGISTRY_UNREACHABLE = new ErrorCode("SM-IMAGE-010", ErrorKind.PLATFORM);
-    /** The registry answered with an error. */
+    /** The registry returned an error. */
     public static final ErrorCode REGISTRY_REFUSED = new ErrorCode("SM-IMAGE-011", ErrorKind.PLATFORM);
-    /** The registry wants another identity. */
+    /** The registry denied access. */
     public static final ErrorCode REGISTRY_DENIED = new ErrorCode("SM-IMAGE-012", ErrorKind.NOT_AUTHORISED);
 
     private ImageErrors() {}

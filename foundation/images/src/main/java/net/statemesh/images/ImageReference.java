@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * A place inside one registry, for example {@code statemesh/pause:1} (grammar: OCI distribution specification).
+ * A repository and tag within one registry, such as {@code statemesh/pause:1} (grammar: OCI distribution
+ * specification).
  *
  * @param repository lower-case path components
  * @param tag up to 128 characters

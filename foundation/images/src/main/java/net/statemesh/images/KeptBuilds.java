@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What buildah keeps of earlier builds, so that steps whose input is the same are not done again: for each of the last
- * {@value #MAX_APPLICATIONS} applications its last image and those of its stages, each under a name that says whose it is.
+ * Manages buildah's layer cache. For each of the last {@value #MAX_APPLICATIONS} applications it keeps the latest image
+ * and its stages, tagged with the application's name.
  */
 final class KeptBuilds {
     static final int MAX_APPLICATIONS = 10;
@@ -31,19 +31,19 @@ final class KeptBuilds {
 
     private record Image(String id, List<String> names, long created) {}
 
-    /** @param repository project and application */
+    /** The repository is {@code project/application}. */
     KeptBuilds(Buildah buildah, String repository) throws IOException {
         this.buildah = buildah;
         this.repository = PREFIX + repository;
         this.before = images();
     }
 
-    /** Name for the image that is built now. */
+    /** Returns the name of the image being built. */
     String name() {
         return repository + ":latest";
     }
 
-    /** Keeps what the build has made, and lets go of what it had no use for. */
+    /** Tags the images of this build, and removes earlier ones that it did not use. */
     void renew(String builtId, List<String> buildLog) throws IOException {
         Set<String> reused = new HashSet<>();
         buildLog.stream()
@@ -53,7 +53,7 @@ final class KeptBuilds {
         for (Image image : before.values()) {
             boolean isOurs = image.names().stream().anyMatch(name -> name.startsWith(repository + ":"));
             if (isOurs && !builtId.startsWith(image.id()) && !reused.contains(image.id())) {
-                buildah.attempt("rmi", image.id()); // stays while something else is made of it
+                buildah.attempt("rmi", image.id()); // fails while another image depends on it
             }
         }
         for (Image image : images().values()) {
@@ -87,7 +87,7 @@ final class KeptBuilds {
         return name.substring(0, name.lastIndexOf(':') + 1);
     }
 
-    /** Buildah fails when another build removes an image that it is about to list, and is asked again. */
+    /** Retries, because buildah fails if another build removes an image during the listing. */
     private List<String> list() throws IOException {
         Buildah.Run run = buildah.attempt("images", "--json");
         for (int attempt = 1; attempt < LIST_ATTEMPTS && !run.problem().isEmpty(); attempt++) {
@@ -99,7 +99,7 @@ final class KeptBuilds {
         return run.lines();
     }
 
-    /** By the first twelve digits of their ids. */
+    /** Returns the images by their twelve-digit ids. */
     private Map<String, Image> images() throws IOException {
         JsonNode list = RegistryExchange.json(String.join("\n", list()).getBytes(StandardCharsets.UTF_8));
         Map<String, Image> images = new LinkedHashMap<>();

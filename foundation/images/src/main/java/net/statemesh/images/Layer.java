@@ -13,7 +13,7 @@ record Layer(Path file, LayerDescriptor descriptor) {
         return descriptor.diffId();
     }
 
-    /** Compressed. */
+    /** Returns the compressed size. */
     long sizeBytes() {
         return descriptor.sizeBytes();
     }

@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import net.statemesh.api.error.StateMeshException;
 
-/** Collects the paths of one layer, sorted, parents first; within bounds. */
+/** Collects the entries of one layer in sorted order, and limits their number and size. */
 final class LayerContents {
     static final int MAX_ENTRIES = 200_000;
     static final long MAX_BYTES = 10L << 30;
 
     private static final int DIRECTORY_MODE = 0755;
     private static final int MODE_MASK = 07777;
-    /** Stands for what could not be read of a name: the file would be there under another one. */
+    /** Replaces undecodable bytes in a name, so the file would get a different name. */
     private static final char UNREADABLE = '\uFFFD';
 
     private final SortedMap<String, LayerEntry> entries = new TreeMap<>();
@@ -28,7 +28,7 @@ final class LayerContents {
         this(false);
     }
 
-    /** @param packedAlready whether nothing would be gained by compressing the files */
+    /** With {@code packedAlready}, the layer is stored without compression. */
     LayerContents(boolean packedAlready) {
         this.packedAlready = packedAlready;
     }
@@ -51,7 +51,7 @@ final class LayerContents {
         }
     }
 
-    /** A file whose date stands for its contents. */
+    /** Adds a file whose modification time is derived from its content. */
     void page(String path, SiteFolder.Page page) {
         add(normalise(path), new LayerEntry.Page(page.file(), page.sizeBytes()), page.sizeBytes());
     }
@@ -64,7 +64,6 @@ final class LayerContents {
         add(normalise(path), new LayerEntry.SymbolicLink(target), 0);
     }
 
-    /** Of all files. */
     long sizeBytes() {
         return sizeBytes;
     }
@@ -77,7 +76,7 @@ final class LayerContents {
         return packedAlready;
     }
 
-    /** Path without leading slash to entry, parents before children. */
+    /** Returns the entries by path without a leading slash, parents first. */
     SortedMap<String, LayerEntry> entries() {
         return Collections.unmodifiableSortedMap(entries);
     }

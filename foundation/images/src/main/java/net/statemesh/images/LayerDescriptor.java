@@ -2,10 +2,10 @@
 package net.statemesh.images;
 
 /**
- * A packed layer, as manifest and configuration name it.
+ * Identifies a packed layer in a manifest and configuration.
  *
- * @param digest of the compressed bytes
- * @param diffId of the tar archive inside
- * @param sizeBytes compressed
+ * @param digest the digest of the compressed bytes
+ * @param diffId the digest of the tar archive
+ * @param sizeBytes the compressed size
  */
 record LayerDescriptor(Digest digest, Digest diffId, long sizeBytes) {}

@@ -9,10 +9,10 @@ sealed interface LayerEntry {
 
     record Directory(int mode) implements LayerEntry {}
 
-    /** Packing fails when {@code source} is no longer {@code sizeBytes} long, as it was when it was added. */
+    /** A local file. Packing fails if its size has changed since it was added. */
     record CopiedFile(Path source, long sizeBytes, int mode) implements LayerEntry {}
 
-    /** As a copied file that everybody may read, with a date that stands for its contents ({@link ContentDate}). */
+    /** A world-readable local file whose modification time is its {@link ContentDate}. */
     record Page(Path source, long sizeBytes) implements LayerEntry {
         @Override
         public int mode() {

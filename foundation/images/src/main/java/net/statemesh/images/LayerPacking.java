@@ -19,15 +19,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Writes a layer as a gzip-compressed POSIX tar archive. The same contents give the same bytes: sorted entries, owner 0:0, no
- * time of a clock.
+ * Writes a layer as a gzip-compressed POSIX tar archive. The output is reproducible: entries are sorted, owned by 0:0,
+ * and have no wall-clock times.
  */
 final class LayerPacking {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private LayerPacking() {}
 
-    /** Into a file. */
     static Layer pack(LayerContents contents, Path spool) {
         try (OutputStream file = Files.newOutputStream(spool)) {
             return new Layer(spool, pack(contents, file, bytes -> {}));
@@ -45,7 +44,7 @@ final class LayerPacking {
                 cause);
     }
 
-    /** Closes {@code target}; {@code progress} is told each number of bytes that is packed. */
+    /** Closes {@code target}, and reports each increment of packed bytes to {@code progress}. */
     static LayerDescriptor pack(LayerContents contents, OutputStream target, LongConsumer progress) throws IOException {
         MeasuredStream compressed = new MeasuredStream(new BufferedOutputStream(target, BUFFER_BYTES));
         OutputStream gzip = new Gzip(compressed, contents.isPackedAlready());
@@ -53,7 +52,7 @@ final class LayerPacking {
         return new LayerDescriptor(compressed.digest(), diffId, compressed.sizeBytes());
     }
 
-    /** Digest of the archive, by which a layer that a registry has is known without compressing it again. */
+    /** Returns the uncompressed archive's digest, which identifies an uploaded layer without compressing it again. */
     static Digest diffId(LayerContents contents) throws IOException {
         return archive(contents, OutputStream.nullOutputStream(), bytes -> {});
     }
@@ -100,7 +99,7 @@ final class LayerPacking {
         }
     }
 
-    /** Fails when the file is not as long as it was when it was added. */
+    /** Fails if the file's size has changed since it was added. */
     private static void copy(TarArchiveOutputStream tar, TarArchiveEntry header, Path source) throws IOException {
         tar.putArchiveEntry(header);
         try (InputStream in = Files.newInputStream(source)) {
@@ -109,7 +108,7 @@ final class LayerPacking {
         tar.closeArchiveEntry();
     }
 
-    /** Header of a file that everybody may read, in an archive of the same bytes each time. */
+    /** Returns a reproducible header for a world-readable file. */
     static TarArchiveEntry file(String path, long sizeBytes) {
         return header(path, TarConstants.LF_NORMAL, sizeBytes, 0644);
     }
@@ -124,7 +123,7 @@ final class LayerPacking {
         return header;
     }
 
-    /** What is compressed already is stored as it is: another try would take minutes and gain nothing. */
+    /** Can skip compression, which would take minutes and gain nothing for compressed files. */
     private static final class Gzip extends GZIPOutputStream {
         Gzip(OutputStream target, boolean stored) throws IOException {
             super(target, BUFFER_BYTES);

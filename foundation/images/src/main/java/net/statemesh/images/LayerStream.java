@@ -9,14 +9,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.LongConsumer;
 
-/** A layer that is packed while it is read, so that it lies nowhere. */
+/** Packs a layer while it is being read, without a temporary file. */
 final class LayerStream implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final PipedInputStream packed = new PipedInputStream(BUFFER_BYTES);
     private final FutureTask<LayerDescriptor> packing;
 
-    /** @param progress is told each number of bytes of the files that are done */
+    /** Starts packing, and reports each increment of packed bytes to {@code progress}. */
     LayerStream(LayerContents contents, LongConsumer progress) throws IOException {
         PipedOutputStream target = new PipedOutputStream(packed);
         packing = new FutureTask<>(() -> {
@@ -31,7 +31,7 @@ final class LayerStream implements AutoCloseable {
         return packed;
     }
 
-    /** What was read; only when all of it was. */
+    /** Returns the descriptor. The stream must have been read to its end. */
     LayerDescriptor descriptor() throws IOException, InterruptedException {
         try {
             return packing.get();
@@ -40,7 +40,7 @@ final class LayerStream implements AutoCloseable {
         }
     }
 
-    /** Ends the packing as well. */
+    /** Also stops the packing. */
     @Override
     public void close() throws IOException {
         packed.close();

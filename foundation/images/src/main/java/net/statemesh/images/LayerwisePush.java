@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Brings layers to a repository; what an earlier image had is recognised by its contents, before anything is compressed. */
+/**
+ * Uploads layers to a repository. It recognizes the layers of an earlier image by their content, before compressing
+ * anything.
+ */
 final class LayerwisePush {
     private final RegistryBlobs blobs;
     private final ImageReference target;
@@ -24,7 +27,7 @@ final class LayerwisePush {
         this.progress = progress;
     }
 
-    /** Takes note of an earlier image's layers, as far as they are packed as ours are. */
+    /** Records the gzip-compressed OCI layers of an earlier image. */
     void learn(byte[] manifest) {
         JsonNode image = RegistryExchange.json(manifest);
         JsonNode layers = image.path("layers");

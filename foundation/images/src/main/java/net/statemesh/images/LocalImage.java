@@ -17,19 +17,21 @@ import net.statemesh.images.DockerfileBuild.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image that was just built, in buildah's storage.
+ * A newly built image in buildah's storage.
  *
- * @param config how it is run
+ * @param config its runtime configuration
  */
 record LocalImage(String id, String repository, JsonNode config, List<String> warnings) {
-    /** Says what to do after a build has failed. */
+    /** Suggests next steps after a failed build. */
     interface Advice {
         List<String> next(BuildHints hints) throws IOException;
     }
 
     /**
-     * @param source absolute, as a relative name may begin with a dash
-     * @param flags more of {@code buildah build}
+     * Builds the image.
+     *
+     * @param source must be absolute, because a relative path may begin with a dash
+     * @param flags additional flags for {@code buildah build}
      */
     static LocalImage build(
             Path source, BuildOptions options, List<String> flags, String repository, Path work, Advice advice)
@@ -39,7 +41,7 @@ record LocalImage(String id, String repository, JsonNode config, List<String> wa
         Path idFile = work.resolve("image-id");
         Path dockerfile = source.resolve(options.dockerfile());
         BuildArguments arguments = BuildArguments.of(options.arguments());
-        // the format of Docker has ONBUILD, HEALTHCHECK and SHELL, which that of OCI leaves out
+        // Docker's format supports ONBUILD, HEALTHCHECK and SHELL, and OCI's does not.
         List<String> command = new ArrayList<>(List.of("build", "--layers", "--format=docker"));
         command.addAll(List.of("--iidfile=" + idFile, "--tag=" + kept.name(), "--file=" + dockerfile));
         if (options.target() != null) {

@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.function.LongConsumer;
 
-/** Knows length and digest of what went through it. */
+/** Computes the length and digest of the bytes written to it. */
 final class MeasuredStream extends FilterOutputStream {
     private final MessageDigest sha256 = Digest.sha256();
     private final LongConsumer progress;
@@ -17,7 +17,7 @@ final class MeasuredStream extends FilterOutputStream {
         this(target, bytes -> {});
     }
 
-    /** @param progress is told each number of bytes that has gone through */
+    /** Reports the size of each write to {@code progress}. */
     MeasuredStream(OutputStream target, LongConsumer progress) {
         super(target);
         this.progress = progress;
@@ -39,7 +39,7 @@ final class MeasuredStream extends FilterOutputStream {
         progress.accept(length);
     }
 
-    /** Of everything so far; call once. */
+    /** Returns the digest. Call it only once. */
     Digest digest() {
         return Digest.finish(sha256);
     }

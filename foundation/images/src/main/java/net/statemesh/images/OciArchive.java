@@ -12,14 +12,17 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.AtomicFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** One image in one file: a tar archive of the OCI image layout 1.0, as {@code skopeo copy oci-archive:FILE} and containerd read it. */
+/**
+ * Writes an image as a tar archive in the OCI image layout 1.0, which {@code skopeo copy oci-archive:FILE} and
+ * containerd can read.
+ */
 public final class OciArchive {
     private static final String BLOBS = "blobs/sha256/";
     private static final int HASH_START = "sha256:".length();
 
     private OciArchive() {}
 
-    /** Writes the file, whole or not at all; a file of that name is replaced. */
+    /** Creates or replaces the file atomically. */
     public static void write(OciImage image, String reference, Path file) {
         ImageReference name = ImageReference.parse(reference);
         try {

@@ -21,12 +21,12 @@ public final class OciImage implements AutoCloseable {
         this.manifest = manifest;
     }
 
-    /** Digest of the manifest: the image's identity. */
+    /** Returns the manifest's digest, which identifies the image. */
     public Digest digest() {
         return Digest.of(manifest);
     }
 
-    /** What has to be moved at most: all layers, compressed, in bytes. */
+    /** Returns the compressed size of all layers. */
     public long sizeBytes() {
         return layers.stream().mapToLong(Layer::sizeBytes).sum();
     }

@@ -8,7 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 
-/** Configuration and manifest of an image (OCI image specification 1.0). Field order is fixed, so bytes are stable. */
+/**
+ * Writes an image's configuration and manifest (OCI image specification 1.0). The field order is fixed, so the bytes
+ * are stable.
+ */
 final class OciJson {
     static final String MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json";
     static final String CONFIG_TYPE = "application/vnd.oci.image.config.v1+json";
@@ -55,7 +58,7 @@ final class OciJson {
         return bytes(root);
     }
 
-    /** Of an image layout that holds one image. */
+    /** Returns the index of a layout with one image. */
     static byte[] index(byte[] manifest, String tag) {
         ObjectNode root = JSON.createObjectNode();
         root.put("schemaVersion", SCHEMA_VERSION);
@@ -76,7 +79,7 @@ final class OciJson {
         }
     }
 
-    /** This machine's architecture in Go's words, which OCI uses. */
+    /** Returns this machine's architecture by its Go name, as OCI requires. */
     private static String architecture() {
         String name = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
         return switch (name) {

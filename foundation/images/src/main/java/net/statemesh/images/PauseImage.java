@@ -3,9 +3,9 @@ package net.statemesh.images;
 
 import java.nio.file.Path;
 
-/** The image whose one process holds a pod's namespaces: catatonit in pause mode, which also reaps orphans. */
+/** Builds the image that holds a pod's namespaces. It runs catatonit in pause mode, which also reaps orphans. */
 public final class PauseImage {
-    /** Where the zone registry keeps it. */
+    /** The image's name in the zone's registry. */
     public static final String REFERENCE = "statemesh/pause:1";
 
     static final Path CATATONIT = Path.of("/usr/bin/catatonit");

@@ -8,27 +8,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A build by a Dockerfile that StateMesh has written. Its steps find {@value #CACHE} as the last build of the application left it.
+ * A build from a generated Dockerfile. The folder {@value #CACHE} persists between builds of the application.
  *
- * @param folder what the Dockerfile copies from
- * @param dockerfile its text
- * @param repository project and application
- * @param caches where this machine keeps the caches of builds
+ * @param folder the build context
+ * @param dockerfile the Dockerfile's text
+ * @param repository the project and application
+ * @param caches the folder of this machine's build caches
  */
 public record RecipeBuild(
         Path folder, String dockerfile, Map<String, String> arguments, String repository, Path caches) {
     public static final String CACHE = "/tmp/cache";
 
     private static final List<String> NEXT = List.of(
-            "put the project right and deploy again; --dry-run shows every step",
+            "fix the project and deploy again; --dry-run shows every step",
             "--build-command, --base-image and --build-image change them, and a Dockerfile of your own replaces them");
 
-    /** Builds the image and pushes it. */
     public DockerfileBuild.Built push(String registry, DockerfileBuild.Credentials credentials) {
         return DockerfileBuild.inWorkFolder(folder, work -> build(work).push(work, registry, credentials));
     }
 
-    /** Builds it and copies all its files into {@code target}, which exists. */
+    /** Builds the image and copies its files into the existing folder {@code target}. */
     public void export(Path target) {
         DockerfileBuild.inWorkFolder(folder, work -> {
             build(work).export(target);
@@ -39,7 +38,7 @@ public record RecipeBuild(
     private LocalImage build(Path work) throws IOException {
         Buildah.require();
         Path file = Files.writeString(work.resolve("Dockerfile"), dockerfile);
-        // a volume and not RUN --mount, which the buildah of Ubuntu 22.04 does not know
+        // Use a volume, because the buildah of Ubuntu 22.04 does not support RUN --mount.
         String volume = "--volume=" + new BuildCaches(caches).of(repository) + ":" + CACHE;
         return LocalImage.build(
                 folder.toAbsolutePath(),

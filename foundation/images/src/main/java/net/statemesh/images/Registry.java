@@ -23,8 +23,8 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client of one OCI registry (OCI distribution specification 1.0): blobs, manifests, tags. Uploads are content-addressed and a tag moves
- * last, so a failed push leaves nothing half there and may be repeated.
+ * A client for one OCI registry (OCI distribution specification 1.0). Uploads are content-addressed and the tag moves
+ * last, so a failed push exposes no partial image and can be repeated.
  */
 public final class Registry implements AutoCloseable {
     /** The {@code service} in the challenges of a zone's own registry. */
@@ -53,12 +53,12 @@ public final class Registry implements AutoCloseable {
         this.blobs = new RegistryBlobs(http, exchange);
     }
 
-    /** Over HTTPS; {@code tls} trusts the registry's CA and carries the client's certificate. */
+    /** Connects over HTTPS. {@code tls} trusts the registry's CA and holds the client certificate. */
     public static Registry secure(String hostAndPort, SSLContext tls) {
         return new Registry(hostAndPort, tls, TimeUnit.MILLISECONDS::sleep);
     }
 
-    /** The same for a caller that may have a token of the zone's API. The token goes only to the zone's own token service. */
+    /** Connects over HTTPS with an optional API token, which is sent only to the zone's token service. */
     public static Registry secure(String hostAndPort, SSLContext tls, @Nullable String apiToken) {
         return new Registry(hostAndPort, tls, apiToken, TimeUnit.MILLISECONDS::sleep);
     }
@@ -135,12 +135,12 @@ public final class Registry implements AutoCloseable {
         }
     }
 
-    /** Without encryption: for tests on loopback. */
+    /** Connects without TLS, for tests on loopback. */
     public static Registry plain(String hostAndPort) {
         return new Registry(hostAndPort, (SSLContext) null, TimeUnit.MILLISECONDS::sleep);
     }
 
-    /** {@code host:port/repository@sha256:…}, as nodes pull it: what it names never changes. */
+    /** Returns the immutable reference that nodes pull: {@code host:port/repository@sha256:…}. */
     public String pullName(ImageReference reference, Digest digest) {
         return hostAndPort + "/" + reference.repository() + "@" + digest;
     }
@@ -158,8 +158,8 @@ public final class Registry implements AutoCloseable {
     }
 
     /**
-     * Packs an image while it is sent, layer by layer, so that nothing of it is kept here. Layers of the image that the tag points at are
-     * neither packed nor sent again.
+     * Packs and uploads an image layer by layer, without temporary files. It skips layers that the tag's current image
+     * already has.
      */
     public SentImage send(ImageBuilder image, String reference, SentImage.Progress progress) {
         ImageReference target = ImageReference.parse(reference);
@@ -177,12 +177,12 @@ public final class Registry implements AutoCloseable {
                 digest, layers.stream().mapToLong(LayerDescriptor::sizeBytes).sum());
     }
 
-    /** Digest that a tag points at; empty when the registry does not know it. */
+    /** Returns the digest of a tag, or empty if the tag does not exist. */
     public Optional<Digest> resolve(String reference) {
         return manifest(reference).map(Digest::of);
     }
 
-    /** The manifest as stored; empty when the registry does not know it. */
+    /** Returns the stored manifest, or empty if the tag does not exist. */
     public Optional<byte[]> manifest(String reference) {
         ImageReference target = ImageReference.parse(reference);
         HttpResponse<byte[]> answer = get(target, "manifests/" + target.tag());
@@ -193,7 +193,7 @@ public final class Registry implements AutoCloseable {
         return Optional.of(answer.body());
     }
 
-    /** Tags of a repository, sorted, the first {@value RegistryExchange#MAX_TAGS}; none when it does not exist. */
+    /** Returns up to {@value RegistryExchange#MAX_TAGS} sorted tags, or none if the repository does not exist. */
     public List<String> tags(String repository) {
         ImageReference target = new ImageReference(repository, "latest");
         HttpResponse<byte[]> answer = get(target, "tags/list?n=" + RegistryExchange.MAX_TAGS);
@@ -210,8 +210,8 @@ public final class Registry implements AutoCloseable {
     /**
      * Points the tag at a manifest.
      *
-     * @param blobsThenManifest sees to what the manifest names, then gives it; asked again where the registry has lost some of that
-     *     meanwhile, as it may when what nobody needs is cleared away
+     * @param blobsThenManifest uploads the blobs and returns the manifest; it runs once more if garbage collection
+     *     has removed a blob meanwhile
      */
     private Digest publish(ImageReference target, Supplier<byte[]> blobsThenManifest) {
         for (boolean isLast : new boolean[] {false, true}) {
@@ -261,7 +261,7 @@ public final class Registry implements AutoCloseable {
         }
     }
 
-    /** Ends an upload that hangs, too. */
+    /** Also aborts a hanging upload. */
     @Override
     public void close() {
         http.close();

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Layers and configurations in a registry (OCI distribution specification, Pushing blobs). An upload location is good for one attempt, so
- * another one begins anew.
+ * Uploads and reads blobs (OCI distribution specification, Pushing blobs). An upload location is valid for one attempt,
+ * so each retry starts a new upload.
  */
 final class RegistryBlobs {
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ final class RegistryBlobs {
         return true;
     }
 
-    /** A small one, whole; empty when the registry does not have it. */
+    /** Reads a small blob into memory. Returns empty unless the registry serves it. */
     Optional<byte[]> read(ImageReference target, Digest digest) {
         HttpResponse<byte[]> answer = exchange.send(
                 target,
@@ -59,7 +59,7 @@ final class RegistryBlobs {
         return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
     }
 
-    /** Sends {@code sizeBytes} unless the registry has them. */
+    /** Uploads the blob unless the registry has it. */
     void ensure(ImageReference target, Digest digest, long sizeBytes, Supplier<BodyPublisher> content) {
         if (has(target, digest)) {
             return;
@@ -73,7 +73,7 @@ final class RegistryBlobs {
         exchange.expect(target, answer, 201);
     }
 
-    /** Packs and sends a layer in one go, as its digest is known at the end only. */
+    /** Packs a layer while uploading it. Its digest is known only at the end. */
     LayerDescriptor stream(ImageReference target, LayerContents contents, LongConsumer progress) {
         AtomicReference<LayerDescriptor> sent = new AtomicReference<>();
         HttpResponse<byte[]> answer = exchange.attempt(target, () -> {

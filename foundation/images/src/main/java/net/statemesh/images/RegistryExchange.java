@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import net.statemesh.api.error.StateMeshException;
 
-/** Requests to a registry with bounded retries, and their answers or an error that names registry, repository and status. */
+/** Sends registry requests with bounded retries. Its errors name the registry, repository and status. */
 final class RegistryExchange {
     static final int MAX_TAGS = 1000;
     static final List<String> DENIED_ADVICE = List.of(
@@ -31,7 +31,7 @@ final class RegistryExchange {
     private final String registry;
     private final Pause pause;
 
-    /** One or more requests that make sense together only. */
+    /** One or more requests that must be retried together. */
     interface Attempt {
         HttpResponse<byte[]> run() throws IOException, InterruptedException;
     }
@@ -46,23 +46,23 @@ final class RegistryExchange {
         this.pause = pause;
     }
 
-    /** @param request makes a new one for each attempt */
+    /** Calls {@code request} again for each attempt. */
     HttpResponse<byte[]> send(ImageReference target, Supplier<HttpRequest> request) {
         return attempt(target, () -> http.send(request.get()));
     }
 
-    /** The answer that counts: the first that is not worth another try, else the last. */
+    /** Returns the first response that is not retryable, or else the last one. */
     HttpResponse<byte[]> attempt(ImageReference target, Attempt requests) {
-        Patience patience = new Patience();
+        RetryBackoff backoff = new RetryBackoff();
         for (int attempt = 1; ; attempt++) {
             long pauseMillis;
             try {
                 HttpResponse<byte[]> answer = requests.run();
-                boolean busy = Patience.asks(answer);
+                boolean busy = RetryBackoff.asks(answer);
                 if (!WORTH_RETRYING.contains(answer.statusCode()) || (!busy && attempt >= MAX_ATTEMPTS)) {
                     return answer;
                 }
-                pauseMillis = busy ? patience.until(answer) : patience.next();
+                pauseMillis = busy ? backoff.until(answer) : backoff.next();
                 if (pauseMillis < 0) {
                     return answer;
                 }
@@ -70,7 +70,7 @@ final class RegistryExchange {
                 if (attempt >= MAX_ATTEMPTS || e instanceof SSLException) {
                     throw unreachable(target, attempt, e);
                 }
-                pauseMillis = patience.next();
+                pauseMillis = backoff.next();
             } catch (InterruptedException e) {
                 throw interrupted(target, e);
             }
@@ -95,7 +95,7 @@ final class RegistryExchange {
                 denied ? DENIED_ADVICE : List.of("statemesh logs registry"));
     }
 
-    /** Whether a manifest was refused for what it names (distribution specification, error codes). */
+    /** Returns whether a manifest was rejected for a missing blob (distribution specification, error codes). */
     static boolean lacksBlobs(HttpResponse<byte[]> answer) {
         return answer.statusCode() >= 400 && evidence(answer.body()).startsWith("MANIFEST_BLOB_UNKNOWN");
     }
@@ -113,7 +113,9 @@ final class RegistryExchange {
         }
     }
 
-    /** The registry's own words where it has any (distribution specification, error codes), else the start of the body. */
+    /**
+     * Returns the registry's error message (distribution specification, error codes), or else the start of the body.
+     */
     private static String evidence(byte[] body) {
         try {
             JsonNode error = JSON.readTree(body).path("errors").path(0);
@@ -122,7 +124,7 @@ final class RegistryExchange {
                         + error.path("message").asText();
             }
         } catch (IOException e) {
-            // not JSON: shown as it is
+            // The body is not JSON, so show it unchanged.
         }
         String text = new String(body, StandardCharsets.UTF_8);
         return text.length() > MAX_EVIDENCE_CHARS ? text.substring(0, MAX_EVIDENCE_CHARS) : text;

@@ -23,8 +23,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to one registry, and on to where it redirects them: big ones keep layers on other hosts. Those are trusted as the
- * platform trusts them, and never see the client's certificate or token.
+ * Sends requests to one registry and follows redirects, because large registries keep layers on other hosts. Those
+ * hosts are verified with the platform's CAs, and never receive the client's certificate or token.
  */
 final class RegistryHttp implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -67,7 +67,7 @@ final class RegistryHttp implements AutoCloseable {
         this.registry = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
-    /** Where all its addresses begin. */
+    /** Returns the API's base URL. */
     URI root() {
         return root;
     }
@@ -193,7 +193,7 @@ final class RegistryHttp implements AutoCloseable {
         }
     }
 
-    /** Where an answer leads; empty where it does not say, or would leave encryption behind. */
+    /** Returns the response's Location, or empty if it is missing or would downgrade HTTPS. */
     static Optional<URI> location(HttpResponse<?> answer) {
         URI asked = answer.request().uri();
         return answer.headers()
@@ -213,7 +213,7 @@ final class RegistryHttp implements AutoCloseable {
         return elsewhere;
     }
 
-    /** Letters of schemes and hosts do not matter, and a port that is not said is the scheme's own (RFC 3986, 6.2). */
+    /** Normalizes the case of scheme and host, and adds the default port (RFC 3986, 6.2). */
     private static String origin(URI uri) {
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(java.util.Locale.ROOT);
         int port = uri.getPort() >= 0 ? uri.getPort() : scheme.equals("https") ? 443 : 80;
@@ -224,7 +224,7 @@ final class RegistryHttp implements AutoCloseable {
         return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
     }
 
-    /** Ends an upload that hangs, too. */
+    /** Also aborts a hanging upload. */
     @Override
     public synchronized void close() {
         registry.shutdownNow();

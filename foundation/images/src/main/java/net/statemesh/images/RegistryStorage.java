@@ -14,15 +14,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files of a docker-registry that runs, cleared of what nobody needs. Its own garbage-collect wants nobody to push meanwhile, which a
- * zone cannot promise. Here a push may come at any moment: what it has just linked stays, and what it counted on and is gone makes
- * the registry refuse its manifest, so that it sends that again ({@link Registry}). Layout: distribution 2.8, {@code storage/paths.go}.
+ * Garbage-collects the files of a running docker-registry. Its own garbage-collect command requires that no push is
+ * running, which a zone cannot guarantee.
+ *
+ * <p>This class moves unlinked blobs aside, waits, restores those that a push has linked meanwhile, and deletes the
+ * rest. If a push still loses a blob, the registry rejects its manifest and {@link Registry} uploads the blob again.
+ * The layout is that of distribution 2.8, {@code storage/paths.go}.
  */
 public final class RegistryStorage {
-    /** What nothing has named since it was pushed may still be wanted as long as this. */
+    /** How long an unreferenced image is kept after its push. */
     static final Duration UNNAMED = Duration.ofDays(1);
 
-    /** How long {@link #clear} is idle: longer than the registry takes from finding that it has a blob to linking it. */
+    /** How long {@link #clear} waits. It exceeds the registry's delay between finding a blob and linking it. */
     public static final long SETTLE_MILLIS = 1_000;
 
     private static final String HASHES = "sha256";
@@ -32,7 +35,6 @@ public final class RegistryStorage {
     private final Path cleared;
     private final RegistryExchange.Pause pause;
 
-    /** @param root the registry's root directory */
     public RegistryStorage(Path root) {
         this(root, java.util.concurrent.TimeUnit.MILLISECONDS::sleep);
     }
@@ -45,16 +47,17 @@ public final class RegistryStorage {
         this.pause = pause;
     }
 
-    /** Images by name, {@code web/shop@sha256:…} or {@code web/shop:tag}. */
+    /** A set of image names, such as {@code web/shop@sha256:…} or {@code web/shop:tag}. */
     public interface Names {
         boolean contains(String name);
     }
 
     /**
-     * Removes images, and then all blobs that no image has.
+     * Removes unused images, and then unreferenced blobs.
      *
-     * @param needed these stay, and those with a tag that a person gave
-     * @param released these were needed until a moment ago, and may go at once unless they were pushed again since {@code releasedAt}
+     * @param needed images to keep, in addition to those that a user has tagged
+     * @param released images that are no longer needed; they are removed immediately unless they were pushed again
+     *     since {@code releasedAt}
      */
     public void clear(Names needed, Names released, Instant releasedAt, Instant now)
             throws IOException, InterruptedException {
@@ -91,7 +94,7 @@ public final class RegistryStorage {
         }
     }
 
-    /** Puts back what was linked in the moment that it was cleared, and deletes the rest. */
+    /** Restores the blobs that were linked after they were moved aside, and deletes the rest. */
     private void settle() throws IOException {
         Set<String> linked = linked();
         for (Path blob : StoredRepository.list(cleared)) {
@@ -106,7 +109,7 @@ public final class RegistryStorage {
         }
     }
 
-    /** Hashes of the blobs that repositories have. */
+    /** Returns the hashes of all linked blobs. */
     private Set<String> linked() throws IOException {
         Set<String> hashes = new HashSet<>();
         for (StoredRepository repository : repositories()) {
@@ -135,7 +138,7 @@ public final class RegistryStorage {
         }
     }
 
-    /** What a stored manifest names; nothing when it is not there. */
+    /** Reads a manifest, or returns an empty object if it is missing. */
     private JsonNode manifest(String hash) throws IOException {
         Path file = blobs.resolve(hash.substring(0, 2)).resolve(hash).resolve("data");
         return RegistryExchange.json(Files.exists(file) ? Files.readAllBytes(file) : new byte[] {'{', '}'});

@@ -2,12 +2,12 @@
 package net.statemesh.images;
 
 /**
- * An image that a registry has got.
+ * An uploaded image.
  *
- * @param sizeBytes of all layers, compressed
+ * @param sizeBytes the compressed size of all layers
  */
 public record SentImage(Digest digest, long sizeBytes) {
-    /** Is told, often, how much of the files is done. */
+    /** Receives frequent updates of the uncompressed bytes processed. */
     @FunctionalInterface
     public interface Progress {
         void done(long bytes, long totalBytes);

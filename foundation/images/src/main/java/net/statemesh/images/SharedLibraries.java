@@ -11,15 +11,17 @@ import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 
-/** The shared libraries of this machine that programs need: they go into an image beside them, with the loader that joins them. */
+/** Finds the shared libraries and the dynamic loader that host executables need in an image. */
 public final class SharedLibraries {
-    /** {@code libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)}, and the loader itself without an arrow. */
+    /**
+     * Matches {@code libc.so.6 => /lib/x86_64-linux-gnu/libc.so.6 (0x…)}, and the loader's line, which has no arrow.
+     */
     private static final Pattern FOUND =
             Pattern.compile("^\\s*(?:\\S+ => )?(/\\S+) \\(0x[0-9a-f]+\\)$", Pattern.MULTILINE);
 
     private SharedLibraries() {}
 
-    /** Where the loader finds them, and has to find them in an image. {@code programs} are programs and libraries. */
+    /** Returns the dependencies of executables or libraries. An image must have them at the same paths. */
     public static SortedSet<Path> of(List<Path> programs) {
         List<String> command = new ArrayList<>(List.of("ldd"));
         programs.forEach(program -> command.add(program.toString()));
@@ -38,7 +40,7 @@ public final class SharedLibraries {
         }
     }
 
-    /** The paths in what ldd prints. */
+    /** Parses the paths in ldd's output. */
     static SortedSet<Path> named(String output) {
         SortedSet<Path> paths = new TreeSet<>();
         FOUND.matcher(output)

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * The files of a folder that may be published. Links are followed and must stay inside the folder; hidden files are left out, because
- * {@code .git} and {@code .env} are there by accident.
+ * The publishable files of a folder. Links are followed and must stay inside it. Hidden files such as {@code .git} and
+ * {@code .env} are omitted, except {@code .well-known}.
  *
- * @param files path with slashes, relative to the folder, to the file
+ * @param files the files by relative path, with forward slashes
  */
 record SiteFolder(SortedMap<String, Page> files) {
     static final int MAX_FILES = 100_000;

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Spreads the files of a site over layers by their names: a change touches the layers of the files that are others, and the rest need not
- * be packed or sent again. Films and pictures lie apart from what can be compressed.
+ * Distributes a site's files over layers by the hash of their paths, so that a change needs only the affected layers to
+ * be packed and sent. Already compressed files, such as videos and images, get separate layers.
  */
 final class SiteLayers {
-    /** Of each of the two sorts: runtimes mount somewhat more than a hundred layers at most. */
+    /** The limit for each of the two kinds. Runtimes can mount little more than a hundred layers. */
     static final int MAX_PARTS = 32;
 
     static final long PART_BYTES = 16L << 20;
 
-    /** Ends of names of files that are compressed in themselves. */
+    /** The extensions of compressed file formats. */
     private static final Set<String> PACKED = Set.of(
             "7z", "aac", "apk", "apng", "avif", "avi", "br", "bz2", "deb", "dmg", "docx", "epub", "flac", "gif", "gz",
             "heic", "jar", "jfif", "jpeg", "jpg", "jxl", "m2ts", "m4a", "m4v", "mkv", "mov", "mp3", "mp4", "mpeg",
@@ -26,7 +26,7 @@ final class SiteLayers {
 
     private SiteLayers() {}
 
-    /** @param root folder of the image that the site goes to */
+    /** Returns layers that put the site into the image's folder {@code root}. */
     static List<LayerContents> of(SiteFolder site, String root) {
         List<LayerContents> layers = new ArrayList<>();
         for (boolean packed : new boolean[] {false, true}) {
@@ -47,13 +47,13 @@ final class SiteLayers {
         return layers;
     }
 
-    /** A power of two, so that a site that grows is rarely spread anew. */
+    /** Returns a power of two, so that a growing site is rarely redistributed. */
     private static int parts(long sizeBytes) {
         return Integer.highestOneBit(Math.clamp(sizeBytes / PART_BYTES, 1, MAX_PARTS));
     }
 
     private static int part(String path, int parts) {
-        // names that differ in one letter have neighbouring hash codes
+        // Mix the bits, because similar names have adjacent hash codes.
         return ((path.hashCode() * 0x9E3779B9) >>> Short.SIZE) % parts;
     }
 

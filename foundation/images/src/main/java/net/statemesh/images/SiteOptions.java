@@ -2,9 +2,9 @@
 package net.statemesh.images;
 
 /**
- * How a folder of web pages is served.
+ * The options of a static site.
  *
- * @param singlePage whether paths that are no file give {@code index.html}, whose script knows what to show, instead of 404
+ * @param singlePage whether unknown paths serve {@code index.html} instead of 404, for client-side routing
  */
 public record SiteOptions(boolean singlePage) {
     public static final SiteOptions DEFAULTS = new SiteOptions(false);

@@ -8,30 +8,31 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Makes an image of a folder of web pages: {@link WebServer} on port {@value #PORT} as an unprivileged user, below catatonit so that it
- * ends at once when asked to. {@code index.html} answers for a folder, {@code 404.html} (where there is one) for what is missing.
+ * Builds an image that serves a folder with {@link WebServer} on port {@value #PORT} as an unprivileged user. catatonit
+ * is its init process, so that it stops promptly. Folders serve {@code index.html}, and missing paths serve
+ * {@code 404.html} if it exists.
  */
 public final class StaticSite {
     public static final int PORT = 8080;
 
     private static final Path BUSYBOX = Path.of("/bin/busybox");
-    /** All, whichever is missing: nobody wants to be told twice. */
+    /** Errors list all packages, so that one installation is enough. */
     static final String PACKAGES = "busybox-static " + PauseImage.CATATONIT_PACKAGE + " " + WebServer.PACKAGE;
 
     private static final String ROOT = "srv/www";
     private static final String USER = "65532:65532";
-    /** What exec, terminal and copy need inside, and what people look around with. */
+    /** The tools that exec, terminals and file copies need, and a few for debugging. */
     private static final List<String> TOOLS =
             List.of("sh", "tar", "cat", "env", "grep", "id", "ls", "ps", "sleep", "top", "wget");
 
     private StaticSite() {}
 
-    /** Packs {@code folder}, which must have an index.html; hidden files (but .well-known) stay out. */
+    /** Packs {@code folder}, which must have an index.html. Hidden files except .well-known are omitted. */
     public static OciImage build(Path folder) {
         return describe(folder, SiteOptions.DEFAULTS).build();
     }
 
-    /** The same, to be packed and sent layer by layer, however large it is. */
+    /** Describes the same image without packing it, so that it can be streamed layer by layer. */
     public static ImageBuilder describe(Path folder, SiteOptions options) {
         SiteFolder site = read(folder);
         ImageBuilder image = new ImageBuilder()

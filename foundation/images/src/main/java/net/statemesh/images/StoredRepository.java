@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class StoredRepository {
     private static final String LATEST = "latest";
     private static final int HASH_START = "sha256:".length();
-    /** Tags that earlier versions of deploy gave: the beginning of the image's digest. */
+    /** Earlier releases tagged images with this many characters of their digest. */
     private static final int SHORT_HASH_CHARS = 12;
 
     private final String name;
@@ -28,7 +28,6 @@ final class StoredRepository {
     private final Path layers;
     private final Manifests manifests;
 
-    /** Reads a manifest by its hash. */
     interface Manifests {
         JsonNode read(String hash) throws IOException;
     }
@@ -60,7 +59,11 @@ final class StoredRepository {
         return hashes;
     }
 
-    /** @param unnamedSince what is older than this and unnamed goes, whether it was needed once or not */
+    /**
+     * Unlinks unneeded images and their layers.
+     *
+     * @param unnamedSince unreferenced content older than this is removed even if it was never released
+     */
     void clear(RegistryStorage.Names needed, RegistryStorage.Names released, Instant releasedAt, Instant unnamedSince)
             throws IOException {
         Map<String, String> tagged = tagged();
@@ -107,7 +110,7 @@ final class StoredRepository {
         return !tag.equals(LATEST) && !tag.equals(hash.substring(0, SHORT_HASH_CHARS));
     }
 
-    /** Notes a manifest and all that it names, which may be further manifests. */
+    /** Collects a manifest's hash and, recursively, all hashes that it references. */
     private void keep(String hash, Set<String> hashes) throws IOException {
         if (!hashes.add(hash)) {
             return;
@@ -130,7 +133,7 @@ final class StoredRepository {
         return new Digest(descriptor.path("digest").asText()).value().substring(HASH_START);
     }
 
-    /** Tag to hash. */
+    /** Returns the manifest hashes by tag. */
     private Map<String, String> tagged() throws IOException {
         Map<String, String> tagged = new HashMap<>();
         for (Path tag : list(tags)) {

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Apache httpd of this machine as an image has it: the program, the modules that it uses, and their libraries (ADR 22). Its package
- * {@value #PACKAGE} has no service that would start on this machine.
+ * Copies the host's Apache httpd, its modules and their libraries into an image (ADR 22). The package {@value #PACKAGE}
+ * starts no service on the host.
  */
 final class WebServer {
     static final String PACKAGE = "apache2-bin";
     static final Path PROGRAM = Path.of("/usr/sbin/apache2");
 
-    /** The C library loads it when a thread ends, and aborts without it; no program names it. */
+    /** The C library loads it when a thread exits, and aborts without it. ldd does not list it. */
     private static final String UNWINDER = "libgcc_s.so.1";
 
     private static final Path ROOT = Path.of("/usr/lib/apache2");
@@ -55,7 +55,6 @@ final class WebServer {
         return Stream.concat(files.stream(), libraries.stream()).toList();
     }
 
-    /** How it starts in an image. */
     static List<String> command(SiteOptions options) {
         List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), "-DFOREGROUND", "-f", "/" + CONFIGURATION));
         if (options.singlePage()) {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A private temporary folder that is deleted with all that is in it. */
+/** A private temporary folder that is deleted recursively on close. */
 public record WorkFolder(Path path) implements AutoCloseable {
     public static WorkFolder create() throws IOException {
         return new WorkFolder(Files.createTempDirectory("statemesh-build-"));

@@ -8,8 +8,8 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** How long to wait between attempts: longer each time, and as long as the other side asks for, all together no more than a minute and a half. */
-final class Patience {
+/** Computes exponential retry delays, honoring Retry-After up to a total of 90 seconds. */
+final class RetryBackoff {
     static final long MAX_MILLIS = 90_000;
 
     private static final long FIRST_PAUSE_MILLIS = 200;
@@ -20,10 +20,10 @@ final class Patience {
     private long nextMillis = FIRST_PAUSE_MILLIS;
     private long waitedMillis;
 
-    /** Whether the answer means: come back later (RFC 6585, 4; RFC 9110, 10.2.3). */
-    static boolean asks(HttpResponse<?> answer) {
-        return answer.statusCode() == TOO_MANY_REQUESTS
-                || answer.headers().firstValue(RETRY_AFTER).isPresent();
+    /** Returns whether the response asks for a later retry (RFC 6585, 4; RFC 9110, 10.2.3). */
+    static boolean asks(HttpResponse<?> response) {
+        return response.statusCode() == TOO_MANY_REQUESTS
+                || response.headers().firstValue(RETRY_AFTER).isPresent();
     }
 
     long next() {
@@ -33,28 +33,28 @@ final class Patience {
         return pauseMillis;
     }
 
-    /** The pause that {@code answer} asks for; -1 when that is too long. */
-    long until(HttpResponse<?> answer) {
+    /** Returns the delay in milliseconds after this response, or -1 if the total would exceed the limit. */
+    long until(HttpResponse<?> response) {
         long ownMillis = next();
-        long pauseMillis = Math.max(ownMillis, asked(answer).toMillis());
+        long pauseMillis = Math.max(ownMillis, asked(response).toMillis());
         waitedMillis += pauseMillis - ownMillis;
         return waitedMillis > MAX_MILLIS ? -1 : pauseMillis;
     }
 
-    private static Duration asked(HttpResponse<?> answer) {
-        Optional<String> after = answer.headers().firstValue(RETRY_AFTER).map(String::strip);
+    private static Duration asked(HttpResponse<?> response) {
+        Optional<String> after = response.headers().firstValue(RETRY_AFTER).map(String::strip);
         try {
             return after.map(text -> text.matches("\\d{1,9}")
                             ? Duration.ofSeconds(Long.parseLong(text))
                             : Duration.between(
-                                    date(answer.headers().firstValue("Date").orElse("")), date(text)))
+                                    date(response.headers().firstValue("Date").orElse("")), date(text)))
                     .orElse(Duration.ZERO);
         } catch (DateTimeException e) {
-            return Duration.ZERO; // as if it were not there
+            return Duration.ZERO; // ignore a malformed header
         }
     }
 
-    /** Dates are compared with the other side's own clock. */
+    /** Retry-After dates are compared with the server's Date header, not the local clock. */
     private static ZonedDateTime date(String text) {
         return ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME);
     }
