@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces files as a whole: a reader, also after a power cut, sees the old or the new content and nothing between. The new file belongs
- * to whom {@link FileOwner#follow} says.
+ * Replaces files atomically. A reader sees the old or the new content, even after a power failure.
+ * {@link FileOwner#follow} determines the new file's owner.
  */
 public final class AtomicFile {
     public static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
@@ -34,24 +34,24 @@ public final class AtomicFile {
 
     private AtomicFile() {}
 
-    /** Writes what the new file holds, and may close it. */
+    /** Writes the new content, and may close the stream. */
     @FunctionalInterface
     public interface Content {
         void writeTo(OutputStream file) throws IOException;
     }
 
-    /** Makes the file's folder, too, when it is missing. */
+    /** Replaces the file, and creates its folder if necessary. */
     public static void write(Path file, byte[] content, Set<PosixFilePermission> permissions) throws IOException {
         makeFolder(folder(file));
         replace(file, content, permissions);
     }
 
-    /** Fails when the file's folder is missing: somebody may have removed it on purpose. */
+    /** Fails if the folder is missing, because it may have been removed on purpose. */
     public static void replace(Path file, byte[] content, Set<PosixFilePermission> permissions) throws IOException {
         replace(file, out -> out.write(content), OperatingSystem.hasModes(file) ? permissions : null);
     }
 
-    /** The same for a file that people name: the umask says who may read it. */
+    /** Replaces a user's file, with permissions from the umask. */
     public static void replace(Path file, Content content) throws IOException {
         replace(file, content, null);
     }
@@ -59,17 +59,17 @@ public final class AtomicFile {
     private static void replace(Path file, Content content, @Nullable Set<PosixFilePermission> permissions)
             throws IOException {
         Path folder = folder(file);
-        // a name that is no longer than others, and that nobody looks for
+        // A fixed-length hidden name also works when the target's name is very long.
         Path draft = folder.resolve("." + UUID.randomUUID() + ".tmp");
         try {
-            // 0600 from the start: no moment at which others could open a key
+            // Create it with mode 0600, so that other users can never open a key.
             try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(Files.newByteChannel(
                     draft,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     permissions == null ? BY_UMASK : PRIVATE)))) {
                 FileOwner.follow(draft, folder);
                 if (permissions != null) {
-                    // not through a link that somebody who may write here puts in its place
+                    // Do not follow a symlink that another writer may have substituted.
                     Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                             .setPermissions(permissions);
                 }
@@ -83,7 +83,7 @@ public final class AtomicFile {
         }
     }
 
-    /** Removes what writers that were killed have left in a folder; for whoever has the folder alone. */
+    /** Removes the temporary files of killed writers. No other writer may be using the folder. */
     public static void removeDrafts(Path folder) throws IOException {
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(folder, ".*-*-*-*-*.tmp")) {
             for (Path draft : drafts) {
@@ -100,7 +100,7 @@ public final class AtomicFile {
         return folder;
     }
 
-    /** With those above it, so that they outlast a power cut. */
+    /** Creates a folder and its parents durably. */
     public static void makeFolder(Path folder) throws IOException {
         Path above = folder.getParent();
         if (above != null && !Files.isDirectory(folder)) {
@@ -110,7 +110,7 @@ public final class AtomicFile {
         }
     }
 
-    /** Of a folder, too: names in one that is not written are lost in a power cut. */
+    /** Syncs a file or folder. A power failure can lose the entries of an unsynced folder. */
     public static void sync(Path path) throws IOException {
         boolean isUnix = OperatingSystem.hasModes(path);
         if (!isUnix && Files.isDirectory(path)) {

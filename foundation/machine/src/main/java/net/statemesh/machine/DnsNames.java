@@ -3,9 +3,9 @@ package net.statemesh.machine;
 
 import java.util.regex.Pattern;
 
-/** What a machine may be called (RFC 1123, 2.1), in lower case. */
+/** Validates lower-case host names (RFC 1123, 2.1). */
 public final class DnsNames {
-    /** Longest name that leaves room for the length bytes (RFC 1035, 2.3.4). */
+    /** The limit without the length bytes (RFC 1035, 2.3.4). */
     public static final int MAX_NAME_LENGTH = 253;
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
@@ -16,7 +16,6 @@ public final class DnsNames {
         return LABEL.matcher(label).matches();
     }
 
-    /** Labels with dots between them. */
     public static boolean isName(String name) {
         if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
             return false;

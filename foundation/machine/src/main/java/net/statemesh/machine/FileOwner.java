@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Whose a file is. What root makes in somebody's folder is that person's, as if he had made it himself. */
+/** Sets file ownership, so that files which root creates in a user's folder belong to that user. */
 public final class FileOwner {
     private static final int ROOT = 0;
     private static final String USER = "unix:uid";
@@ -15,7 +15,7 @@ public final class FileOwner {
 
     private FileOwner() {}
 
-    /** Gives what this process has just made to the owner of {@code folder}; of two ordinary users each keeps his own. */
+    /** Gives a new file to the owner of {@code folder}. Does nothing unless root owns the file. */
     public static void follow(Path made, Path folder) throws IOException {
         if (!OperatingSystem.hasModes(made)) {
             return;
@@ -28,11 +28,11 @@ public final class FileOwner {
         try {
             give(made, user, number(owned, GROUP));
         } catch (FileSystemException e) {
-            // the root of a container, or on a disk of the network, may not: then it stays his
+            // Root may lack permission in a container or on a network file system, and then keeps the file.
         }
     }
 
-    /** Gives a file or folder away, which only root can; a link itself, never what it leads to. */
+    /** Changes the owner, which requires root. Symlinks are not followed. */
     public static void give(Path path, int user, int group) throws IOException {
         Files.setAttribute(path, GROUP, group, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(path, USER, user, LinkOption.NOFOLLOW_LINKS);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * TCP ports that nobody listens on, on any address of this machine. Somebody else may take one before its user does, so a server of this
- * process had better listen on port 0.
+ * Finds TCP ports that are free on all addresses. Another process may take one before it is used, so a server in this
+ * process should bind port 0 instead.
  */
 public final class FreePorts {
     private FreePorts() {}
@@ -18,7 +18,7 @@ public final class FreePorts {
         return several(1).getFirst();
     }
 
-    /** As many different ones. */
+    /** Returns distinct ports. */
     public static List<Integer> several(int count) {
         try (Parts held = new Parts()) {
             return Stream.generate(() -> held.keep(hold()).getLocalPort())

@@ -10,25 +10,25 @@ import java.util.regex.Pattern;
 /**
  * A range of IPv4 addresses (RFC 4632).
  *
- * @param first lowest address as an unsigned number
- * @param prefix leading bits that all of them share, 0 to 32
+ * @param first the lowest address, as an unsigned number
+ * @param prefix the prefix length, 0 to 32
  */
 public record Ipv4Range(int first, int prefix) {
     private static final int BITS = 32;
     private static final Pattern TEXT =
             Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})(?:/(\\d{1,2}))?");
 
-    /** Reads {@code 10.64.1.0/24}, or a single address; fails when it is neither or has bits behind its prefix. */
+    /** Parses {@code 10.64.1.0/24} or a single address. Throws if the text is invalid or has host bits set. */
     public static Ipv4Range of(String text) {
         return parse(text).orElseThrow(() -> new IllegalArgumentException("not an IPv4 address or range: " + text));
     }
 
-    /** The same, or empty. */
+    /** Like {@link #of}, but returns empty instead of throwing. */
     public static Optional<Ipv4Range> parse(String text) {
         return read(text).filter(read -> (read.first & ~read.mask()) == 0);
     }
 
-    /** The range that an address is in, when it is written as {@code 10.64.1.7/24}; empty when it is no address. */
+    /** Parses an address such as {@code 10.64.1.7/24} and returns its network, or empty if it is invalid. */
     public static Optional<Ipv4Range> around(String text) {
         return read(text).map(read -> new Ipv4Range(read.first & read.mask(), read.prefix));
     }
@@ -50,7 +50,7 @@ public record Ipv4Range(int first, int prefix) {
         return prefix > BITS ? Optional.empty() : Optional.of(new Ipv4Range(address, prefix));
     }
 
-    /** The larger range around this one, or this one when it is as large already. */
+    /** Returns the enclosing range with this prefix length, unless this range is already larger. */
     public Ipv4Range widened(int shorterPrefix) {
         int wide = Math.min(prefix, shorterPrefix);
         return new Ipv4Range(first & mask(wide), wide);
@@ -64,7 +64,7 @@ public record Ipv4Range(int first, int prefix) {
         return contains(other) || other.contains(this);
     }
 
-    /** What is left when others are taken out: as few ranges as can be. */
+    /** Subtracts other ranges, and returns the fewest ranges that cover the rest. */
     public List<Ipv4Range> without(List<Ipv4Range> others) {
         if (others.stream().anyMatch(other -> other.contains(this))) {
             return List.of();
@@ -77,7 +77,7 @@ public record Ipv4Range(int first, int prefix) {
         return left;
     }
 
-    /** Ones where all addresses have the same bits. */
+    /** Returns the netmask. */
     public int mask() {
         return mask(prefix);
     }
@@ -86,7 +86,7 @@ public record Ipv4Range(int first, int prefix) {
         return prefix == 0 ? 0 : -1 << (BITS - prefix);
     }
 
-    /** {@code 10.64.1.0/24}, and a single address without a prefix. */
+    /** Returns CIDR notation, without the prefix for a single address. */
     @Override
     public String toString() {
         String address =

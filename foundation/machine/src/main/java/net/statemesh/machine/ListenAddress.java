@@ -6,14 +6,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where a program listens, as people write it: {@code 127.0.0.1:8545}, {@code [::1]:8545}. */
+/** Parses listen addresses such as {@code 127.0.0.1:8545} and {@code [::1]:8545}. */
 public final class ListenAddress {
     private static final Pattern FORM = Pattern.compile("\\[?([^\\[\\]/@]+)]?:(\\d{1,5})");
     private static final int MAX_PORT = 65_535;
 
     private ListenAddress() {}
 
-    /** Empty for any other text. */
     public static Optional<InetSocketAddress> parse(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() && Integer.parseInt(parts.group(2)) <= MAX_PORT

@@ -6,19 +6,19 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is to be closed together, the last one first. */
+/** A group of resources that are closed together, in reverse order. */
 public final class Parts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Parts.class);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-    /** Gives {@code part} back, to be used where it is made. */
+    /** Adds {@code part} and returns it. */
     public synchronized <T extends AutoCloseable> T keep(T part) {
         open.push(part);
         return part;
     }
 
-    /** Closes all, whatever one of them throws; then others may be kept. */
+    /** Closes all parts and logs their exceptions. The group can then be reused. */
     @Override
     public void close() {
         Deque<AutoCloseable> all;

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program of the operating system, run to its end. Nobody waits for it longer than its limit, nor for what it leaves in the background,
- * and it never waits for somebody to read what it says.
+ * Runs an executable to completion with a time limit. It drains the output so that the process never blocks on it, and
+ * does not wait for background children.
  */
 public final class SystemProgram {
     private static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
     private static final int USUAL_OUTPUT_BYTES = 1 << 20;
     private static final long LONGEST_PAUSE_MILLIS = 16;
-    /** What the kernel holds up, such as a file system that is away, does not even end when it is killed. */
+    /** A process that is blocked in the kernel, for example on an unavailable file system, survives a kill. */
     private static final long AFTER_KILL_SECONDS = 5;
 
     private static final int KILLED = 137;
@@ -31,12 +31,12 @@ public final class SystemProgram {
     }
 
     /**
-     * How it ended.
+     * The result of a run.
      *
-     * @param exitCode 128 and the number of the signal that ended it, if one did
-     * @param late whether it was killed at its limit
-     * @param output the last of what it said, errors included unless it was started so that they go elsewhere
-     * @param errors the last of what it said there
+     * @param exitCode 128 plus the signal number if a signal terminated the process
+     * @param late whether it was killed at its time limit
+     * @param output the tail of stdout, including stderr if the two were merged
+     * @param errors the tail of stderr
      */
     public record Result(int exitCode, boolean late, String output, String errors) {
         public boolean succeeded() {
@@ -44,39 +44,39 @@ public final class SystemProgram {
         }
     }
 
-    /** Its errors come with its output. */
+    /** Merges stderr into stdout. */
     public static SystemProgram of(List<String> command) {
         return of(new ProcessBuilder(command).redirectErrorStream(true));
     }
 
-    /** For one that needs an environment, a folder or streams of its own. */
+    /** Uses the builder's environment, working directory and redirections. */
     public static SystemProgram of(ProcessBuilder builder) {
         return new SystemProgram(builder);
     }
 
-    /** After that it is killed with all that it has started; two minutes unless told. */
+    /** Sets the time after which the process and its descendants are killed. The default is two minutes. */
     public SystemProgram limit(Duration longest) {
         limit = longest;
         return this;
     }
 
-    /** How much is kept of its output, and of its errors; a mebibyte unless told. */
+    /** Sets how much of each output stream is kept. The default is 1 MiB. */
     public SystemProgram keep(int bytes) {
         outputBytes = bytes;
         return this;
     }
 
-    /** What it can read; nothing unless told. */
+    /** Sets stdin, which is empty by default. */
     public SystemProgram input(String text) {
         input = text.getBytes(StandardCharsets.UTF_8);
         return this;
     }
 
-    /** Throws {@link IOException} when it cannot be started. An interrupt kills it. */
+    /** Throws {@link IOException} if the process cannot start. An interrupt kills it. */
     public Result run() throws IOException, InterruptedException {
         Process process = builder.start();
-        Heard output = new Heard(process.getInputStream(), outputBytes);
-        Heard errors = new Heard(process.getErrorStream(), outputBytes);
+        OutputTail output = new OutputTail(process.getInputStream(), outputBytes);
+        OutputTail errors = new OutputTail(process.getErrorStream(), outputBytes);
         boolean ended = false;
         try {
             feed(process.getOutputStream());
@@ -87,34 +87,34 @@ public final class SystemProgram {
             }
         }
         boolean gone = ended || process.waitFor(AFTER_KILL_SECONDS, TimeUnit.SECONDS);
-        return new Result(gone ? process.exitValue() : KILLED, !ended, output.toEnd(), errors.toEnd());
+        return new Result(gone ? process.exitValue() : KILLED, !ended, output.finish(), errors.finish());
     }
 
     /**
-     * Looks for output instead of waiting for it: a read would last until whoever inherited the pipe is gone, too. {@link Process#onExit}
-     * would need the common pool, whose one worker may wait for us.
+     * Polls for output, because a blocking read would also wait for children that inherited the pipe.
+     * {@link Process#onExit} would need the common pool, whose only worker may be waiting for this call.
      */
-    private boolean awaitEnd(Process process, Heard output, Heard errors) throws IOException, InterruptedException {
+    private boolean awaitEnd(Process process, OutputTail output, OutputTail errors) throws IOException, InterruptedException {
         long start = System.nanoTime();
         long pauseMillis = 0;
         while (!process.waitFor(pauseMillis, TimeUnit.MILLISECONDS)) {
             if (System.nanoTime() - start > limit.toNanos()) {
                 return false;
             }
-            boolean heard = output.listen();
-            heard |= errors.listen();
-            pauseMillis = heard ? 0 : Math.clamp(2 * pauseMillis, 1, LONGEST_PAUSE_MILLIS);
+            boolean hasOutput = output.drain();
+            hasOutput |= errors.drain();
+            pauseMillis = hasOutput ? 0 : Math.clamp(2 * pauseMillis, 1, LONGEST_PAUSE_MILLIS);
         }
         return true;
     }
 
-    /** In a thread of its own, as the program may not read. */
+    /** Writes on another thread, because the process may never read. */
     private void feed(OutputStream stdin) {
         Runnable feeding = () -> {
             try (stdin) {
                 stdin.write(input);
             } catch (IOException e) {
-                // it ended without reading; its exit code tells more
+                // The process exited without reading. Its exit code reports any failure.
             }
         };
         if (input.length == 0) {
@@ -124,7 +124,7 @@ public final class SystemProgram {
         }
     }
 
-    /** By its handle, as {@link Process#destroyForcibly} would throw away what it said. */
+    /** Kills through the handle, because {@link Process#destroyForcibly} would discard the output. */
     private static void kill(Process process) {
         List<ProcessHandle> below = process.descendants().toList();
         process.toHandle().destroyForcibly();

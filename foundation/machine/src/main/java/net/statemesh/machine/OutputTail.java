@@ -7,19 +7,19 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** What has come through a pipe so far; the last bytes of it are kept. */
-final class Heard {
+/** Keeps the last bytes of the output that arrives through a pipe. */
+final class OutputTail {
     private final InputStream pipe;
     private final int keptBytes;
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-    Heard(InputStream pipe, int keptBytes) {
+    OutputTail(InputStream pipe, int keptBytes) {
         this.pipe = pipe;
         this.keptBytes = keptBytes;
     }
 
-    /** Takes all that is there without waiting for more; gives whether there was any. */
-    boolean listen() throws IOException {
+    /** Reads the available bytes without blocking, and returns whether there were any. */
+    boolean drain() throws IOException {
         int there = pipe.available();
         if (there == 0) {
             return false;
@@ -33,9 +33,11 @@ final class Heard {
         return true;
     }
 
-    /** All of it, once the program has ended: others may write on. */
-    String toEnd() throws IOException {
-        listen();
+    /**
+     * Returns the tail after the process has exited. It does not wait for EOF, because children may keep the pipe open.
+     */
+    String finish() throws IOException {
+        drain();
         return new String(last(), StandardCharsets.UTF_8);
     }
 
