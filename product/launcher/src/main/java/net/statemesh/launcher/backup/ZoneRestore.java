@@ -73,7 +73,7 @@ public final class ZoneRestore {
                         .filter(zone -> !zone.name().equals(backup.zone()))
                         .isPresent()) {
             throw badTarget(
-                    folder.root() + " holds another zone than the backup of " + backup.zone()
+                    folder.root() + " holds a different zone from the backup of " + backup.zone()
                             + ": its CA or its name differs.",
                     elsewhere);
         }

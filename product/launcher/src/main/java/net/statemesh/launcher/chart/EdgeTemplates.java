@@ -39,9 +39,9 @@ final class EdgeTemplates {
     static final String SETTINGS = """
 
             {{- if and .Values.dnsPort (not (or .Values.nameServers .Values.addresses)) }}
-            {{- fail "dnsPort: needs nameServers, the addresses of routers that the parent domain names as its servers" }}
+            {{- fail "dnsPort needs nameServers: the addresses of routers that the parent domain names as its servers" }}
             {{- else if and .Values.acme (not .Values.dnsPort) }}
-            {{- fail "acme: needs dnsPort, since authorities ask the zone's own name servers" }}
+            {{- fail "acme needs dnsPort: CAs query the zone's own name servers" }}
             {{- end }}
             {{- range $key := list %s }}
             {{- with index $.Values $key }}
@@ -73,7 +73,7 @@ final class EdgeTemplates {
             {{- $ends := splitList "-" (toString .) }}
             {{- $ports := untilStep (atoi (first $ends)) (atoi (last $ends) | add1 | int) 1 }}
             {{- if or (ne (len $ends) 2) (not $ports) (gt (len $ports) %4$d) (lt (atoi (first $ends)) %5$d) (gt (atoi (last $ends)) 65535) }}
-            {{- fail (print "udpPorts: a range like 20000-20099, from %5$d on and of %4$d at most, not " .) }}
+            {{- fail (print "udpPorts must be a range like 20000-20099, from %5$d up, with %4$d ports at most: " .) }}
             {{- end }}
             {{- range $ports }}
             %1$s- {containerPort: {{ . }}, hostPort: {{ . }}, protocol: UDP}

@@ -42,9 +42,9 @@ public final class HelmChart {
     /** What stands in the objects, as YAML writes it, and what stands in the templates. */
     private static final Map<String, String> REFERENCES = Map.of(
             "\"" + SETTINGS.name() + "\"",
-            "{{ required \"name: of the zone, a DNS label\" .Values.name | quote }}",
+            "{{ required \"name is required: the name of the zone, a DNS label\" .Values.name | quote }}",
             "\"" + SETTINGS.domain() + "\"",
-            "{{ required \"domain: generated names are below it\" .Values.domain | quote }}",
+            "{{ required \"domain is required: the parent domain of generated host names\" .Values.domain | quote }}",
             "\"" + SETTINGS.registry() + "\"",
             "{{ .Values.registry | quote }}",
             "\"" + AUTHORITY + "\"",
@@ -56,7 +56,7 @@ public final class HelmChart {
             "  chain: \"" + SETTINGS.chain() + "\"",
             "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}" + EdgeTemplates.SETTINGS,
             "\"" + IMAGE + "\"",
-            "{{ required \"image: of masters and routers\" .Values.image | quote }}",
+            "{{ required \"image is required: the image of masters and routers\" .Values.image | quote }}",
             "\"" + HTTPS_PORT + "\"",
             "{{ .Values.httpsPort | quote }}",
             "\"" + HTTP_PORT + "\"",
@@ -71,20 +71,20 @@ public final class HelmChart {
             name: ""
             # Generated names are APP-ID.NAME.DOMAIN.
             domain: ""
-            # Where every node answers HTTPS and HTTP.
+            # HTTPS and HTTP ports of the routers.
             httpsPort: 443
             httpPort: 80
-            # Image registry of the zone, HOST:PORT as its nodes reach it; empty: none.
+            # Image registry of the zone, HOST:PORT as its nodes reach it (default: none).
             registry: ""
-            # JSON-RPC of the chain that elects the zone's nodes, URLs with commas between them; empty: no elections.
+            # Comma-separated JSON-RPC URLs of the chain that elects the zone's nodes (default: no elections).
             chain: ""
             # Image of masters and routers; `statemesh zone image` writes it.
             image: ""
-            # StateMesh's own storage, on the disks of the nodes: a privileged pod on each.
+            # Provide replicated volumes on the nodes' disks. This runs a privileged pod on each node.
             storage: false
             # With storage: the kubelets' --root-dir.
             kubeletFolder: /var/lib/kubelet
-            # With storage: whether backups may go to private addresses, and without TLS.
+            # With storage: allow backup buckets on private addresses and without TLS.
             nearBuckets: false
             """;
 

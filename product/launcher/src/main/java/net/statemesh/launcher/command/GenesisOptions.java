@@ -80,7 +80,7 @@ final class GenesisOptions {
         if (balances.values().stream().allMatch(Word::isZero)) {
             throw new StateMeshException(
                     ChainClientErrors.BAD_VALUE,
-                    "No --account has a balance, so nobody could pay for a transaction.",
+                    "No --account has a balance, so no account could pay for a transaction.",
                     List.of("accepted: at least one " + ACCOUNT + " above 0"),
                     List.of("add --account " + ACCOUNT + " for each owner and for the governor"));
         }

@@ -72,7 +72,7 @@ final class JavaRuntime {
                     LauncherErrors.COMMAND_FAILED,
                     "this Java runtime cannot link another one: " + jlink + " is missing.",
                     List.of(),
-                    List.of("use a JDK 25", "or take an image that is in a registry already: --image REF"));
+                    List.of("use a JDK 25", "or use an image that is already in a registry: --image REF"));
         }
         List<String> command = new ArrayList<>(List.of(
                 jlink.toString(),

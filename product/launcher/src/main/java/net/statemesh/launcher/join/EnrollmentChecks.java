@@ -31,7 +31,7 @@ final class EnrollmentChecks {
         if (otherAuthority || Files.exists(Places.CLUSTER)) {
             throw EnrollmentErrors.error(
                     JoinErrors.JOINED_OTHERWISE,
-                    "this machine has joined another cluster than that of the invitation.",
+                    "this machine has joined a different cluster from the one in the invitation.",
                     "leave it first: statemesh node leave");
         }
         if (ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER))) {

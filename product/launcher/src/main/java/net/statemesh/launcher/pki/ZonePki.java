@@ -136,7 +136,7 @@ public final class ZonePki {
         try {
             return Files.exists(certificate) && Files.exists(key) && isCurrent(Identity.load(certificate, key));
         } catch (StateMeshException e) {
-            LOG.log(Level.WARNING, "event=identity-made-anew reason=\"{0}\"", e.getMessage());
+            LOG.log(Level.WARNING, "event=identity-regenerated reason=\"{0}\"", e.getMessage());
             return false;
         }
     }

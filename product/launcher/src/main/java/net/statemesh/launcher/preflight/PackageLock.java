@@ -33,7 +33,7 @@ final class PackageLock {
         for (int poll = 0; holder.isPresent() && poll < MAX_POLLS; poll++) {
             if (!holder.equals(told)) {
                 told = holder;
-                waiting.accept("waiting for " + name(holder.get()) + ", which is at work on this machine's packages");
+                waiting.accept("waiting for " + name(holder.get()) + ", which holds the package manager's lock");
             }
             LockSupport.parkNanos(POLL_NANOS);
             holder = holder(files);

@@ -72,7 +72,7 @@ public final class Ports {
             throw taken(
                     "port " + port + " of this zone's registry is taken.",
                     holder,
-                    "end that process, then try again; if it is the package's own service: systemctl disable --now docker-registry");
+                    "stop that process, then try again; if it is the package's own service: systemctl disable --now docker-registry");
         }
     }
 
@@ -90,7 +90,7 @@ public final class Ports {
             throw taken(
                     "port " + port + " (" + option + ") is taken.",
                     listener(port),
-                    "end that process, or choose another port: statemesh up " + alternative);
+                    "stop that process, or choose another port: statemesh up " + alternative);
         }
     }
 
@@ -104,7 +104,7 @@ public final class Ports {
                 LauncherErrors.PORT_TAKEN,
                 sentence,
                 List.of(holder.map(pid -> "held by pid " + pid + ": " + String.join(" ", ProcessTable.commandLine(pid)))
-                        .orElse("its holder is not visible")),
+                        .orElse("the process that uses it is not visible")),
                 List.of(next));
     }
 

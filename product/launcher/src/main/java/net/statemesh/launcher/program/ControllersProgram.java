@@ -68,7 +68,7 @@ public final class ControllersProgram implements Program {
         if (options.text("--members") != null && options.text("--heartbeats") == null) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
-                    "--members is of no use without --heartbeats.",
+                    "--members needs --heartbeats.",
                     List.of("members send their heartbeats to the address that --heartbeats names"),
                     List.of());
         }
@@ -100,8 +100,8 @@ public final class ControllersProgram implements Program {
                         Metrics.PATH,
                         metrics::page,
                         "/livez",
-                        () -> Page.verdict(master.isAlive(), "standing in the election of the leader\n"),
+                        () -> Page.verdict(master.isAlive(), "it must take part in the leader election\n"),
                         "/readyz",
-                        () -> Page.verdict(master.standing().isDone(), "the zone was seen\n")));
+                        () -> Page.verdict(master.standing().isDone(), "its cache must be synced\n")));
     }
 }

@@ -41,7 +41,7 @@ final class NodeContainers {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "node=" + node + " event=containers-not-asked-to-end", e);
+            LOG.log(Level.WARNING, "node=" + node + " event=graceful-shutdown-failed", e);
         }
     }
 }

@@ -223,7 +223,7 @@ public final class ValidatorProgram implements Program {
                     .call("statemesh_status")
                     .path("node")
                     .asText();
-            return answering.startsWith(nodeId) ? Optional.empty() : Optional.of("another node answers at " + rpc);
+            return answering.startsWith(nodeId) ? Optional.empty() : Optional.of("another node responds at " + rpc);
         } catch (StateMeshException e) {
             return Optional.of(e.sentence());
         }

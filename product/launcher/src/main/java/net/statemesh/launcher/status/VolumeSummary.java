@@ -17,7 +17,7 @@ public record VolumeSummary(String project, String name, String phase, String co
     }
 
     public String line() {
-        return project + "/" + name + " · " + phase + " · " + copies + " copies · "
+        return project + "/" + name + " · " + phase + " · " + copies + " replicas · "
                 + (provenAt.isEmpty() ? "no verified backup" : "backup verified " + provenAt);
     }
 }

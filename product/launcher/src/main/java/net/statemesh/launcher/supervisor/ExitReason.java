@@ -3,7 +3,7 @@ package net.statemesh.launcher.supervisor;
 
 /** The end of a process in words. */
 final class ExitReason {
-    static final String UNKNOWN = "ended; its exit status is not known because an earlier supervisor started it";
+    static final String UNKNOWN = "exited; its exit status is not known because an earlier supervisor started it";
     /** The JDK reports the end by signal N as 128 + N, as shells do. */
     private static final int SIGNAL_BASE = 128;
 
@@ -11,7 +11,7 @@ final class ExitReason {
 
     static String of(int exitValue) {
         return exitValue > SIGNAL_BASE
-                ? "ended by signal " + signal(exitValue - SIGNAL_BASE)
+                ? "terminated by signal " + signal(exitValue - SIGNAL_BASE)
                 : "exit code " + exitValue;
     }
 

@@ -134,7 +134,7 @@ final class Example {
         try {
             PublicAnswer answer = PublicRequest.local(MutualTls.customer(folder), URI.create(url()))
                     .send();
-            return answer.isRouted() ? Optional.empty() : Optional.of(url() + " answers " + answer);
+            return answer.isRouted() ? Optional.empty() : Optional.of(url() + " responds with status " + answer);
         } catch (IOException e) {
             boolean isOfAcme =
                     e instanceof PublicRequest.UnknownAuthority && !edge.acme().isEmpty();

@@ -32,7 +32,7 @@ public final class ZoneLock implements AutoCloseable {
                     LauncherErrors.ZONE_BUSY,
                     "another statemesh command is starting or stopping the zone in " + folder.root() + ".",
                     List.of("it holds " + folder.commandLock()),
-                    List.of("wait until it has ended, then try again"));
+                    List.of("wait until it has finished, then try again"));
         }
         return new ZoneLock(channel);
     }

@@ -233,7 +233,7 @@ class ZoneBackupTest {
         assertRefused(ZoneBackupErrors.BAD_TARGET, "neither an empty folder", () -> restoreInto(home, true));
 
         write(zone, "pki/zone-ca.crt", "another CA");
-        assertRefused(ZoneBackupErrors.BAD_TARGET, "another zone", () -> restoreInto(zone, true));
+        assertRefused(ZoneBackupErrors.BAD_TARGET, "a different zone", () -> restoreInto(zone, true));
     }
 
     @Test

@@ -135,28 +135,28 @@ class HelmChartTest {
             Stream.of("name", "domain", "image")
                     .filter(given -> !given.equals(left))
                     .forEach(given -> command.set(given, "x"));
-            assertThatThrownBy(command::call).hasMessageContaining(left + ":");
+            assertThatThrownBy(command::call).hasMessageContaining(left + " is required");
         }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "udpPorts,20000",
-        "udpPorts,20009-20000",
-        "udpPorts,20000-29999",
-        "udpPorts,9999-10001",
-        "udpPorts,65535-65536",
-        "dnsPort,53",
-        "acme,https://ca.example"
+        "udpPorts,20000,must be a range",
+        "udpPorts,20009-20000,must be a range",
+        "udpPorts,20000-29999,must be a range",
+        "udpPorts,9999-10001,must be a range",
+        "udpPorts,65535-65536,must be a range",
+        "dnsPort,53,needs nameServers",
+        "acme,https://ca.example,needs dnsPort"
     })
-    void publicSettingsThatAMasterWouldRefuseAreNotInstalled(String key, String value) {
+    void publicSettingsThatAMasterWouldRefuseAreNotInstalled(String key, String value, String problem) {
         TemplateCommand command = template()
                 .set("name", "x")
                 .set("domain", "x")
                 .set("image", IMAGE)
                 .set(key, value);
 
-        assertThatThrownBy(command::call).hasMessageContaining(key + ":");
+        assertThatThrownBy(command::call).hasMessageContaining(key + " " + problem);
     }
 
     private TemplateCommand template() {

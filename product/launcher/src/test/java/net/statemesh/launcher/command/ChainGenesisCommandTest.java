@@ -62,7 +62,7 @@ class ChainGenesisCommandTest {
                 "--account @1:5 --validator @3:1000 | OWNER:SIGNER:STAKE",
                 "--account 0x12:5 | 40 hexadecimal digits",
                 "--account @1:5 --account @1:6 | each address once",
-                "--account @1:0 | nobody could pay"
+                "--account @1:0 | no account could pay"
             })
     void mistakeIsNamedAndWritesNothing(String options, String words) {
         assertThat(genesis(OPTIONS + options)).isNotZero();

@@ -33,7 +33,7 @@ class ValidatorTroublesTest {
         try (StatusPages _ = StatusPages.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Map.of("/", () -> status))) {
             assertThat(ValidatorProgram.missingAt(rpc, "abc")).isEmpty();
-            assertThat(ValidatorProgram.missingAt(rpc, "def")).contains("another node answers at " + rpc);
+            assertThat(ValidatorProgram.missingAt(rpc, "def")).contains("another node responds at " + rpc);
         }
     }
 

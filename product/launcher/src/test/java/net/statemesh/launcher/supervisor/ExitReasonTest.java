@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class ExitReasonTest {
     @Test
     void namesTheSignalThatEndedAProcess() {
-        assertThat(ExitReason.of(137)).isEqualTo("ended by signal SIGKILL (killed, or out of memory)");
-        assertThat(ExitReason.of(143)).isEqualTo("ended by signal SIGTERM");
-        assertThat(ExitReason.of(130)).isEqualTo("ended by signal SIGINT");
+        assertThat(ExitReason.of(137)).isEqualTo("terminated by signal SIGKILL (killed, or out of memory)");
+        assertThat(ExitReason.of(143)).isEqualTo("terminated by signal SIGTERM");
+        assertThat(ExitReason.of(130)).isEqualTo("terminated by signal SIGINT");
     }
 
     @Test
