@@ -10,7 +10,7 @@
   </parent>
   <artifactId>storage</artifactId>
   <name>storage</name>
-  <description>the storage service of a node: its copies, the heads of its volumes, the catalog, NBD and CSI</description>
+  <description>A node's storage service: volume replicas and primaries, the catalog, block devices and CSI.</description>
 
   <dependencies>
     <dependency>

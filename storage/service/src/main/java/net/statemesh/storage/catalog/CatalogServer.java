@@ -103,9 +103,9 @@ public final class CatalogServer implements AutoCloseable {
             CatalogLog current = log;
             return current != null && current.leads() ? Optional.of(lead(current, peer, question)) : Optional.empty();
         } catch (IOException e) {
-            LOG.debug("event=question-unanswered peer={}", peer, e);
+            LOG.debug("event=query-failed peer={}", peer, e);
         } catch (RuntimeException e) {
-            LOG.warn("event=question-refused peer={} cause=\"{}\"", peer, e.toString());
+            LOG.warn("event=query-refused peer={} cause=\"{}\"", peer, e.toString());
         }
         return Optional.empty();
     }

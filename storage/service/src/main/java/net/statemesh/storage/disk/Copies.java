@@ -130,7 +130,7 @@ public final class Copies implements AutoCloseable {
         for (String id : unwanted) {
             Optional.ofNullable(placed.remove(id)).ifPresent(old -> old.worker.close());
             new FileDisk(folder.resolve(id)).destroy();
-            LOG.info("event=copy-removed volume={} why=\"the catalog does not place it on this node\"", id);
+            LOG.info("event=replica-removed volume={} why=\"the catalog does not place it on this node\"", id);
         }
     }
 

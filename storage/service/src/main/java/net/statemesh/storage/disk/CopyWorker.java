@@ -93,7 +93,7 @@ final class CopyWorker implements AutoCloseable {
                 snapshotBytes = copy.snapshotBytes();
             }
         } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.trace("event=copy-closed", e);
+            LOG.trace("event=replica-closed", e);
         }
     }
 
@@ -101,7 +101,7 @@ final class CopyWorker implements AutoCloseable {
         try {
             copy.answer(batch);
         } catch (RuntimeException e) {
-            LOG.error("event=copy-failed", e);
+            LOG.error("event=replica-failed", e);
             batch.forEach(work -> work.answered().accept(new Answer.Failed(e.toString())));
         }
     }

@@ -201,7 +201,7 @@ public final class FuseServer implements AutoCloseable {
     }
 
     private void fail(Throwable cause) {
-        LOG.info("event=fuse-ended cause=\"{}\"", cause.getMessage());
+        LOG.info("event=fuse-closed cause=\"{}\"", cause.getMessage());
         hasFailed = true;
         closeInLoop();
     }

@@ -140,7 +140,7 @@ final class VolumeAttachment {
         loop.execute(() -> {
             IOException failure = new IOException("the volume " + why);
             if (ended.complete(failure)) {
-                LOG.info("event=head-ended volume={} why=\"it {}\"", claim.volume(), why);
+                LOG.info("event=primary-stopped volume={} why=\"it {}\"", claim.volume(), why);
                 ticks.cancel(false);
                 Optional.ofNullable(takeover).ifPresent(Takeover::stopProbing);
                 Optional.ofNullable(head).ifPresent(Head::close);
@@ -164,7 +164,7 @@ final class VolumeAttachment {
                         state -> state.ifPresentOrElse(this::attempt, () -> end("is not in the catalog")));
             }
         } catch (RuntimeException e) {
-            LOG.error("event=head-failed volume={}", claim.volume(), e);
+            LOG.error("event=primary-failed volume={}", claim.volume(), e);
             Optional.ofNullable(head).ifPresent(Head::close);
             fenced(); // the next epoch starts from the state on disk
         }
@@ -180,7 +180,7 @@ final class VolumeAttachment {
                 || !before.troubles().equals(now.troubles())
                 || !volume().copies().equals(state.copies())) {
             LOG.info(
-                    "event=head volume={} epoch={} serving={} inStep={} troubles={}",
+                    "event=primary volume={} epoch={} serving={} inSync={} troubles={}",
                     state.id(),
                     now.epoch(),
                     now.serving(),

@@ -116,7 +116,7 @@ public final class CsiDriver implements AutoCloseable {
         @Override
         public void notifyRegistrationStatus(Plugins.RegistrationStatus status, StreamObserver<Csi.Nothing> answer) {
             LOG.info(
-                    "event=kubelet-answered registered={} error=\"{}\"",
+                    "event=kubelet-responded registered={} error=\"{}\"",
                     status.getPluginRegistered(),
                     status.getError());
             say(answer, Csi.Nothing.getDefaultInstance());

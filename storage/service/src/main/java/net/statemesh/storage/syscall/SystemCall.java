@@ -14,8 +14,11 @@ import java.util.Collections;
 import java.util.Locale;
 import net.statemesh.machine.Parts;
 
-/** Calls of Linux on x86-64, by number: the C library has no functions for io_uring or, before glibc 2.36, for pidfds. */
-@SuppressWarnings("restricted") // syscall(2) takes and gives machine words
+/**
+ * Makes Linux system calls on x86-64 by number, because the C library has no functions for io_uring or, before glibc
+ * 2.36, for pidfds.
+ */
+@SuppressWarnings("restricted") // syscall(2) takes and returns machine words
 public enum SystemCall {
     WRITE(1),
     OPEN(2),
@@ -55,7 +58,7 @@ public enum SystemCall {
         this.number = number;
     }
 
-    /** Again when a signal comes between. */
+    /** Makes the call, and retries it if a signal interrupts it. */
     public long call(long... arguments) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
@@ -80,7 +83,7 @@ public enum SystemCall {
         }
     }
 
-    /** For a call that gives a file descriptor, which is closed with {@code owner}. */
+    /** Makes a call that returns a file descriptor, which is closed with {@code owner}. */
     public int descriptor(Parts owner, long... arguments) throws IOException {
         int descriptor = (int) call(arguments);
         owner.keep(() -> CLOSE.call(descriptor));
@@ -93,7 +96,10 @@ public enum SystemCall {
         }
     }
 
-    /** For this thread alone. The descriptor -1 gives memory that takes room only where it is touched. */
+    /**
+     * Maps memory that only this thread may access. The descriptor -1 maps anonymous memory, whose pages are allocated
+     * on first use.
+     */
     public static MemorySegment map(Parts owner, int descriptor, long offset, long bytes, int protection)
             throws IOException {
         long address = MMAP.call(0, bytes, protection, descriptor < 0 ? PRIVATE_ANONYMOUS : SHARED, descriptor, offset);
