@@ -10,7 +10,7 @@
   </parent>
   <artifactId>volumes</artifactId>
   <name>volumes</name>
-  <description>the controller of volumes: claims, snapshots, clones, backups</description>
+  <description>The volume controller: claims, snapshots, clones and backups.</description>
 
   <dependencies>
     <dependency>

@@ -33,8 +33,8 @@ record ClaimTerms(long sizeBytes, int copies, boolean fast) {
                 "none: use statemesh volumes restore");
         String copies = storageClass.getParameters().getOrDefault("copies", "3");
         String disks = storageClass.getParameters().getOrDefault("disks", "any");
-        require(List.of("2", "3").contains(copies), "the parameter copies of its class", copies, "2 or 3");
-        require(List.of("any", "fast").contains(disks), "the parameter disks of its class", disks, "any or fast");
+        require(List.of("2", "3").contains(copies), "the parameter 'copies' of its class", copies, "2 or 3");
+        require(List.of("any", "fast").contains(disks), "the parameter 'disks' of its class", disks, "any or fast");
         return new ClaimTerms(sizeOf(claim), Integer.parseInt(copies), disks.equals("fast"));
     }
 

@@ -159,7 +159,7 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    /** The reconciliation of the volume removes the snapshot afterwards, also if this process has ended meanwhile. */
+    /** The volume's reconciliation removes the snapshot afterwards, even if this process has exited in the meantime. */
     private BackupRun.Result backUp(Order order, Instant begun) throws Exception {
         try (Repository repository = order.repository.call();
                 SnapshotSource snapshot = new BackupSnapshot(storage, order.volume).take(order.key.call())) {
