@@ -10,7 +10,7 @@
   </parent>
   <artifactId>cli</artifactId>
   <name>cli</name>
-  <description>what people type</description>
+  <description>The commands of the CLI.</description>
 
   <dependencies>
     <dependency>

@@ -28,7 +28,7 @@ public final class PriceCommands {
                 CommandEntry.leaf("set", "Set the prices of a node, or the zone's cap.", SetPrices::new));
     }
 
-    /** Empty in a zone without billing, where nobody has the permission to read the list. */
+    /** Returns empty in a zone without billing, where users have no permission to read the list. */
     static Optional<PriceList> find(ApiClient api) {
         return ZonePrices.find(api);
     }

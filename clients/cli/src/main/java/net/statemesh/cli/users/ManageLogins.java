@@ -102,6 +102,6 @@ public final class ManageLogins implements Callable<Integer> {
                                         row -> row.login.terms().expires().toString())),
                         row -> row.login.id(),
                         row -> row.login.document().put("user", row.user))
-                .print(rows, output.format(), session.console(), "Nobody is signed in.");
+                .print(rows, output.format(), session.console(), "No user is signed in.");
     }
 }

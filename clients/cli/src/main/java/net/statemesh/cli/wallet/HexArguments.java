@@ -16,7 +16,7 @@ public final class HexArguments {
     public static Address address(String option, String text) {
         Address address = parse(option, text, Hex::address);
         if (address.equals(Address.ZERO)) {
-            throw PaymentErrors.error(PaymentErrors.INVALID, option + " is the zero address, which nobody owns.");
+            throw PaymentErrors.error(PaymentErrors.INVALID, option + " is the zero address, which has no owner.");
         }
         return address;
     }
