@@ -69,7 +69,7 @@ public final class AuditCollector {
                     entry.resource().equals("projects") && event.namespace().isEmpty()
                             ? entry.name()
                             : event.namespace();
-            // An earlier project of the same name belonged to somebody else.
+            // An earlier project of the same name may have had another owner.
             boolean inProject = Hostnames.isDnsLabel(project)
                     && projects.computeIfAbsent(project, this::activeSince)
                             .filter(since -> !entry.time().isBefore(since))

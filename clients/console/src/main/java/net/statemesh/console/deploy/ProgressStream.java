@@ -27,7 +27,7 @@ final class ProgressStream implements DeployListener {
         this.exchange = exchange;
     }
 
-    /** The server interrupts the calling thread if the client goes away. */
+    /** The server interrupts the calling thread if the client disconnects. */
     static void serve(Exchange exchange, Function<DeployListener, DeployResult> rollout) {
         ProgressStream stream = new ProgressStream(exchange);
         Thread alive = Thread.ofVirtual().name("console-deploy-alive").start(stream::keepAlive);

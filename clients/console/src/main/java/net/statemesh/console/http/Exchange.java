@@ -154,7 +154,7 @@ public final class Exchange {
                 EmptyHttpHeaders.INSTANCE));
     }
 
-    /** Sends the head of a response, whose body follows with {@link #write} and {@link #end}. */
+    /** Sends the status and headers of a response, whose body follows with {@link #write} and {@link #end}. */
     public void begin(int status, String contentType) throws IOException, InterruptedException {
         HttpResponse start = new DefaultHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), response.set("Content-Type", contentType));

@@ -29,7 +29,7 @@ public final class HttpServer implements AutoCloseable {
     /** Longer than the router keeps an idle connection, so that it never reuses one that is being closed. */
     private static final int IDLE_SECONDS = 60;
 
-    /** Answers one request, and may block. Its thread is interrupted when the client goes away. */
+    /** Serves one request, and may block. Its thread is interrupted when the client disconnects. */
     @FunctionalInterface
     public interface Handler {
         void serve(Exchange exchange) throws IOException, InterruptedException;

@@ -22,7 +22,10 @@ import net.statemesh.console.http.Json;
 public record Caller(String token, String account, boolean administrator, String login, Instant expires) {
     private static final Pattern JWT = Pattern.compile("[\\w-]{1,1024}\\.([\\w-]{1,4096})\\.[\\w-]{1,2048}");
 
-    /** Returns empty unless the token claims to be a user's or the administrator's. The console is no gateway for other service accounts. */
+    /**
+     * Returns empty unless the token claims to be a user's or the administrator's. The console is not a gateway for
+     * other service accounts.
+     */
     static Optional<Caller> claimedBy(String token) {
         Matcher parts = JWT.matcher(token);
         if (!parts.matches()) {

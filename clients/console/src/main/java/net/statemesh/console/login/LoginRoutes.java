@@ -188,7 +188,7 @@ public final class LoginRoutes {
 
     private void revoke(Exchange exchange, String id) {
         if (!end(authenticator.require(exchange), id)) {
-            throw ConsoleErrors.notFound("such login of yours");
+            throw ConsoleErrors.notFound("such login for your account");
         }
         exchange.sendNoContent();
     }

@@ -29,7 +29,10 @@ record SingleUse(ZoneAccess zone, InstantSource clock) {
                 zone.own(), UserObjects.SECRETS, secret("used-" + Secrets.digest(value), LIFETIME.multipliedBy(2)));
     }
 
-    /** Keeps a new login until somebody claims it with the key. It ends with the login, so these records are as bounded as logins. */
+    /**
+     * Keeps a new login until a client claims it with the key. The record is deleted with the login, so these records
+     * are as bounded as logins.
+     */
     boolean deposit(String key, Caller login) {
         ObjectNode secret = secret(name(key), LIFETIME);
         secret.putObject("data").put("token", login.token().getBytes(UTF_8));
@@ -51,7 +54,7 @@ record SingleUse(ZoneAccess zone, InstantSource clock) {
                 .flatMap(secret -> Caller.claimedBy(data(secret, "token")));
     }
 
-    /** Of concurrent callers, only one gets true. */
+    /** Returns true for only one of several concurrent callers. */
     boolean claim(String key) {
         return UserObjects.delete(zone.own(), UserObjects.SECRETS + "/" + name(key));
     }
