@@ -10,7 +10,7 @@
   </parent>
   <artifactId>client</artifactId>
   <name>client</name>
-  <description>what programs need to use the chain: keys, JSON-RPC, the registry of towers</description>
+  <description>Key files, a JSON-RPC client and the tower registry, for users of the chain.</description>
 
   <dependencies>
     <dependency>
