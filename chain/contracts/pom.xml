@@ -10,7 +10,7 @@
   </parent>
   <artifactId>contracts</artifactId>
   <name>contracts</name>
-  <description>the chain's own contracts: their bytecode, and the node's calls to them</description>
+  <description>The system contracts: their bytecode, and the calls to them.</description>
 
   <properties>
     <test.jvm/>

@@ -6,7 +6,7 @@ import net.statemesh.evm.type.Bytes;
 
 /** An implementation of the Multicall3 interface. A network file carries a copy of its code, so a later change affects only new chains. */
 public final class Multicall {
-    /** Where wallets and libraries expect it. */
+    /** The address at which wallets and libraries expect the contract. */
     public static final Address ADDRESS = Address.ofHex("0xca11bde05977b3631167028862be2a173976ca11");
 
     private Multicall() {}

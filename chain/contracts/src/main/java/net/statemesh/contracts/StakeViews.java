@@ -21,7 +21,7 @@ public final class StakeViews {
         this.contract = contract;
     }
 
-    /** What an account has with a validator. */
+    /** An account's stake and rewards with one validator. */
     public record Delegation(Word stakedWei, Word rewardsWei) {}
 
     /**
