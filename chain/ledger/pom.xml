@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ledger</artifactId>
   <name>ledger</name>
-  <description>the chain's blocks and state, on any store of keys and values</description>
+  <description>Blocks and state on a key-value store.</description>
 
   <properties>
     <test.jvm/>
