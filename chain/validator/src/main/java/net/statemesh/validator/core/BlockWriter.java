@@ -94,7 +94,12 @@ final class BlockWriter {
         return append(origin, own, transactions, takenBefore, (block, writes) -> {});
     }
 
-    /** {@code own}: what the chain itself puts into a block of that base fee; {@code transactions} are those of the decision. */
+    /**
+     * Executes and appends a block.
+     *
+     * @param own returns the chain's system calls and transactions for a block with the given base fee
+     * @param transactions the transactions of the decision
+     */
     private ExecutedBlock append(
             Origin origin,
             Function<Word, Content> own,
@@ -116,7 +121,7 @@ final class BlockWriter {
                 Bytes.wrap(atropos),
                 all.calls(),
                 all.transactions());
-        // where nothing of what there was can be part of a block, there is none
+        // If the decision has transactions and none of them can be included, no block is appended.
         Predicate<ExecutedBlock> isWanted = block -> transactions.isEmpty() || hasSignedTransactions(block);
         Upgrade upgrade = origin.upgrade();
         ExecutedBlock executed =
@@ -139,7 +144,9 @@ final class BlockWriter {
         return executed;
     }
 
-    /** Follows from the decision and the block before, so that nobody chooses it alone. */
+    /**
+     * Derives the block's randomness from the decision and the previous block, so that no validator chooses it alone.
+     */
     private Word randomness(byte[] atropos) {
         byte[] both = java.util.Arrays.copyOf(ledger.head().prevRandao().toBytes(), Word.BYTES + atropos.length);
         System.arraycopy(atropos, 0, both, Word.BYTES, atropos.length);

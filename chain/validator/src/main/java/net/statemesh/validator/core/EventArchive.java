@@ -12,13 +12,13 @@ import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Reads stored events, without decoding their transactions, to answer peers. */
+/** Reads stored events for peers, without decoding their transactions. */
 final class EventArchive {
     /** The most ids in one message. */
     static final int MAX_IDS = 1_000;
 
     private static final int MAX_STREAM_BYTES = 1 << 20;
-    /** Most that is read for one part: more would keep this node from its own work. */
+    /** Limits what is read for one part, so that serving a peer does not delay this node's own work. */
     private static final int MAX_READ_BYTES = 16 << 20;
 
     private final Reading store;
@@ -63,7 +63,7 @@ final class EventArchive {
         for (EventId id : missing) {
             SignedEvent event = stored(id);
             if (event == null || bytes > MAX_STREAM_BYTES) {
-                break; // a parent that is missing would make the rest useless
+                break; // Later events are useless without their parents.
             }
             events.add(event);
             bytes += event.encoded().size();
@@ -71,7 +71,10 @@ final class EventArchive {
         return new Message.StreamPart(request.epoch(), events, events.size() == missing.size());
     }
 
-    /** Without what the other one has already: who was away for a moment at the end of an epoch lacks little of it. */
+    /**
+     * Returns a part of a sealed epoch without the events that the peer already has. A peer that was briefly
+     * unavailable at the end of an epoch needs only a few.
+     */
     private Message.StreamPart endedPart(Message.StreamRequest request) {
         List<SignedEvent> events = new ArrayList<>();
         long[] bytes = {0};
@@ -87,7 +90,7 @@ final class EventArchive {
                     SignedEvent event = codec.readHead(Bytes.wrap(value));
                     readBytes[0] += value.length;
                     boolean isLast = readBytes[0] >= MAX_READ_BYTES;
-                    // the last one in any case: the next part begins behind it
+                    // The last event is always included, because the next part starts after it.
                     if (isLast
                             || event.event().seq()
                                     > request.known().getOrDefault(event.event().creator(), 0)) {

@@ -51,7 +51,7 @@ final class InitialSync {
         }
     }
 
-    /** Asks the peers that have not answered yet, and returns whether the validator may sign. */
+    /** Queries the peers that have not responded yet, and returns whether the validator may sign. */
     boolean advance(ElectedValidator self, Map<Long, Message.Standing> peers, long uptimeMillis) {
         EpochRecord epoch = consensus.epoch();
         if (isDone

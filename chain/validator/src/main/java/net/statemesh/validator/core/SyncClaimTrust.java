@@ -25,7 +25,7 @@ final class SyncClaimTrust {
      */
     private static final long REFILL_DIVISOR = 100;
 
-    /** In hundredths of a millisecond. */
+    /** The remaining credit, in hundredths of a millisecond. */
     private long credit = CREDIT_MILLIS * REFILL_DIVISOR;
 
     private long updatedMillis;
