@@ -23,10 +23,10 @@ import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.machine.SystemProgram;
 
 /**
- * Runs commands with a folder as their root. It is no sandbox: the pod is.
+ * Runs commands with a folder as their root. Isolation comes from the pod, not from the chroot.
  *
  * @param pipe a path for the named pipe that takes the output
- * @param endLeftovers ends the processes that a command has left behind
+ * @param endLeftovers terminates the processes that a command has left behind
  */
 record ChrootedCommands(Path pipe, Runnable endLeftovers) implements Commands {
     private static final int MAX_LINE_BYTES = 4 << 10;

@@ -53,7 +53,7 @@ final class ClientLink implements DeployListener, AutoCloseable {
         }
     }
 
-    /** Handles all further frames in the background, and runs {@code onLoss} if the client goes away. */
+    /** Handles all further frames in the background, and runs {@code onLoss} if the client disconnects. */
     void follow(Runnable onLoss) {
         Thread.ofPlatform().daemon().name("registry-proxy").start(this::acceptConnections);
         Thread.ofPlatform().daemon().name("client").start(() -> {

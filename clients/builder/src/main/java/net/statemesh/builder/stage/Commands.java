@@ -14,6 +14,6 @@ public interface Commands {
     /** One command. Its working directory {@code folder} is a path in the image. */
     record Call(RootFolder root, List<String> command, Map<String, String> environment, Account user, String folder) {}
 
-    /** Returns the exit code, once the command and everything that it has started have ended. */
+    /** Returns the exit code, once the command and everything that it has started have exited. */
     int run(Call call, Consumer<String> outputLines) throws IOException;
 }
