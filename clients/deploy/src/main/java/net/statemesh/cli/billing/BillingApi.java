@@ -106,7 +106,7 @@ public final class BillingApi implements AutoCloseable {
         try {
             return post("/v1/chain", JSON.valueToTree(Map.of("id", 1, "method", method, "params", params)));
         } catch (StateMeshException e) {
-            // With this code, the sender of a transaction is told that it may still succeed.
+            // This code tells the sender of a transaction that it may still succeed.
             throw e.code().equals(BillingErrors.UNAVAILABLE)
                     ? new StateMeshException(ChainClientErrors.NO_CHAIN, e.sentence(), e.evidence(), e.next(), e)
                     : e;

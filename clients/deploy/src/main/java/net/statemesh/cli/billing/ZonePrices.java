@@ -15,7 +15,7 @@ public final class ZonePrices {
 
     private ZonePrices() {}
 
-    /** Empty in a zone without billing, where nobody has the permission to read the list. */
+    /** Returns empty in a zone without billing, where users have no permission to read the list. */
     public static Optional<PriceList> find(ApiClient api) {
         try {
             return api.findPath(PATH)

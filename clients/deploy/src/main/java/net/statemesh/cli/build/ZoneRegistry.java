@@ -66,7 +66,7 @@ public final class ZoneRegistry {
         return name() + pushed.substring(pushed.indexOf('/'));
     }
 
-    /** What a dry run has in place of an image. */
+    /** Returns the placeholder image name for a dry run. */
     public String unbuilt(String repository) {
         return name() + "/" + new ImageReference(repository, "not-built");
     }

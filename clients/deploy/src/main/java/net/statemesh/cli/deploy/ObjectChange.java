@@ -9,11 +9,11 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.Manifest;
 
 /**
- * What is going to happen to an object.
+ * A planned change to one object.
  *
- * @param namespace empty for kinds of the whole zone
- * @param replaces the present one cannot be changed, and is deleted first
- * @param checked false where the zone can tell only once others are written
+ * @param namespace empty for cluster-scoped kinds
+ * @param replaces whether the existing object cannot be updated, and is deleted first
+ * @param checked false if the zone can validate the object only after others have been written
  */
 public record ObjectChange(
         Manifest manifest, String collection, String namespace, Plan.Kind change, boolean replaces, boolean checked) {

@@ -21,7 +21,7 @@ final class UploadTree implements FileTree {
     /** Its name is that of a compose project that does not name itself. */
     static final Path ROOT = Path.of("/upload");
 
-    /** What {@code ~} stands for. Nothing is there. */
+    /** The folder that {@code ~} expands to. It has no files. */
     static final Path HOME = Path.of("/home");
 
     private static final int MAX_FILE_BYTES = 1 << 20;

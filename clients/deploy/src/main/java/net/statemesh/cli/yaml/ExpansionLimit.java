@@ -7,7 +7,7 @@ import net.statemesh.cli.CliErrors;
 
 /** Bounds what aliases, variables and references make of a text. Without it, a small file could exhaust the memory of a server. */
 public final class ExpansionLimit {
-    /** What a value counts for besides its text. */
+    /** The fixed cost of a value, in addition to its text. */
     public static final int CHARS_PER_VALUE = 16;
 
     private final long maxChars;

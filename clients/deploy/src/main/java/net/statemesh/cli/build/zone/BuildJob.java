@@ -159,10 +159,10 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
         if (!refusals.isEmpty()) {
             throw notStarted(refusals);
         }
-        api.get(jobs(project) + "/" + name); // throws if somebody has deleted it
+        api.get(jobs(project) + "/" + name); // throws if the Job was deleted
     }
 
-    /** Explains a broken connection. The node needs a moment to report why a pod has ended. */
+    /** Explains a broken connection. The node needs a moment to report why a pod has terminated. */
     StateMeshException lost(IOException cause, List<String> builderErrors) {
         List<String> evidence = List.of(Objects.toString(cause.getMessage(), "the connection to its pod ended"));
         for (int look = 0; look < LOOKS_FOR_CAUSE && !Thread.currentThread().isInterrupted(); look++) {
