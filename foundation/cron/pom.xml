@@ -10,5 +10,5 @@
   </parent>
   <artifactId>cron</artifactId>
   <name>cron</name>
-  <description>when a schedule in the form of cron is due</description>
+  <description>Cron schedules and their next due times.</description>
 </project>
