@@ -10,7 +10,7 @@
   </parent>
   <artifactId>daemon</artifactId>
   <name>daemon</name>
-  <description>long-lived loops that survive whatever one of their turns throws</description>
+  <description>Long-running loops that survive exceptions, and health and metrics endpoints.</description>
 
   <dependencies>
     <dependency>
