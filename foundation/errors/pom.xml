@@ -10,5 +10,5 @@
   </parent>
   <artifactId>errors</artifactId>
   <name>errors</name>
-  <description>failures with a stable code, and what to do next</description>
+  <description>Exceptions with a stable code and a next step.</description>
 </project>
