@@ -10,7 +10,7 @@
   </parent>
   <artifactId>identity</artifactId>
   <name>identity</name>
-  <description>certificate authorities and the identities they sign</description>
+  <description>CAs and certificates.</description>
 
   <dependencies>
     <dependency>
