@@ -10,7 +10,7 @@
   </parent>
   <artifactId>machine</artifactId>
   <name>machine</name>
-  <description>what every program needs of the machine it runs on</description>
+  <description>Crash-safe files, subprocesses, free ports and grouped closing of resources.</description>
 
   <dependencies>
     <dependency>
