@@ -39,7 +39,10 @@ public final class FundsController {
         this.webhooks = webhooks;
     }
 
-    /** Without {@code seesDeposits}, as in an outage of the chain, nobody can add funds, so the state of no project gets worse. */
+    /**
+     * Reconciles the funding states. If {@code seesDeposits} is false, as in a chain outage, customers cannot add
+     * funds, so no project's state gets worse.
+     */
     public void reconcile(Instant now, boolean seesDeposits) {
         Map<String, Instant> warned = warnedAt;
         warnedAt = Map.of();
