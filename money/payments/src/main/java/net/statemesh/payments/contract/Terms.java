@@ -5,7 +5,7 @@ import java.time.Duration;
 import net.statemesh.evm.type.Address;
 
 /**
- * The rules of a pot, which nobody can change.
+ * The immutable rules of a pot.
  *
  * @param exitSeconds how long the zone may go without a final root before anyone can close the pot
  */

@@ -55,9 +55,8 @@ final class Relay {
         try {
             Address wallet = walletOf(input);
             Call call = PaymentsContract.ARTIFACT.call(payments.pot().payments(), input);
-            // Only valid calls count, so nobody can use up another wallet's quota. The settler must not be the
-            // simulated sender,
-            // because the contract asks the sender for no signature.
+            // Only valid calls count, so a caller cannot use up another wallet's quota. The settler must not be the
+            // simulated sender, because the contract requires no signature from the sender.
             payments.chain().simulate(Address.ZERO, call);
             count(
                     wallet,
