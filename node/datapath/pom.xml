@@ -10,7 +10,7 @@
   </parent>
   <artifactId>datapath</artifactId>
   <name>datapath</name>
-  <description>walls around pods: network policies, enforced by eBPF</description>
+  <description>The eBPF programs for network policies, Services and traffic counters, and the policy compiler.</description>
 
   <dependencies>
     <dependency>
@@ -58,7 +58,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- nodes and pods that are played, for the benchmark -->
+      <!-- The benchmark uses the tests' simulated nodes and pods. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

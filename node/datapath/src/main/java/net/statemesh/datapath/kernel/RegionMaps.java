@@ -32,7 +32,7 @@ final class RegionMaps {
         return entries;
     }
 
-    /** Adds up the counters of all processors. */
+    /** Adds up the counters of all CPUs. */
     static Traffic.Bytes sum(ByteBuffer perProcessor) {
         ByteBuffer counted = perProcessor.duplicate().order(ByteOrder.nativeOrder());
         long sent = 0;
