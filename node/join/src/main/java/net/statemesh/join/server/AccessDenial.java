@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
-/** The SubjectAccessReview with which the API server's authorization webhook is answered. It is called only for revoked nodes. */
+/**
+ * The response of the API server's authorization webhook, a SubjectAccessReview. The webhook is called only for revoked
+ * nodes.
+ */
 public record AccessDenial(String apiVersion, String kind, Status status) {
     public static final String PATH = "/v1/deny";
 
