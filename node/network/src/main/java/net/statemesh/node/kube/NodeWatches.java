@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** The informers through which a node follows the objects that concern it. They keep trying while the API server is unavailable. */
 final class NodeWatches implements AutoCloseable {
-    /** Objects that are listed at once. */
+    /** The page size of list requests. */
     private static final long PAGE = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatches.class);
@@ -83,7 +83,7 @@ final class NodeWatches implements AutoCloseable {
                 listener::policies);
     }
 
-    /** Tells of both when both are there: half of them would mean something else. */
+    /** Calls the listener only once both informers have synced, because one list without the other would be misread. */
     private <A extends HasMetadata, B extends HasMetadata> void followBoth(
             SharedIndexInformer<A> first,
             SharedIndexInformer<B> second,

@@ -156,7 +156,7 @@ public final class IsolationGuard implements NodeApi.NodesListener, AutoCloseabl
                     .filter("true"::equals)
                     .isPresent();
         } catch (RuntimeException e) {
-            settingsChanged.release(); // the next turn tries again
+            settingsChanged.release(); // The next iteration retries.
             throw e;
         }
         listener.run();

@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
  */
 public class PodDatapath
         implements NodeApi.ServicesListener, NodeApi.PoliciesListener, NodeApi.NodesListener, AutoCloseable {
-    /** Changes that come together are taken together. */
+    /** The shortest pause between updates, which batches changes that arrive together. */
     private static final Duration GATHERING = Duration.ofMillis(2);
 
     private static final Duration REFUSALS = Duration.ofSeconds(5);
@@ -80,7 +80,7 @@ public class PodDatapath
     private volatile @Nullable Supplier<List<EndpointSlice>> slices;
     private volatile @Nullable Supplier<List<Service>> services;
     private volatile Set<String> lostNodes = Set.of();
-    /** Used by the thread that learns. */
+    /** Confined to the thread that runs {@link #learn}. */
     private final PerService<List<ServicePort>> servicePorts;
 
     private volatile @Nullable Policies policies;
@@ -117,7 +117,7 @@ public class PodDatapath
         }
     }
 
-    /** Whether the kernel holds them. */
+    /** Returns whether the eBPF programs are loaded. */
     public boolean stand() {
         return datapath != null;
     }
@@ -192,7 +192,7 @@ public class PodDatapath
         }
     }
 
-    /** What pods of this node have sent and received, by their uid. */
+    /** Returns the traffic counters of this node's pods, by pod UID. */
     public synchronized Map<String, Traffic> traffic() {
         if (datapath == null) {
             return Map.of();
@@ -242,7 +242,7 @@ public class PodDatapath
                 build(kernel); // a full map of Services must not hold up policies
             }
         } catch (StateMeshException | KernelException e) {
-            news.release(); // the next turn tries again
+            news.release(); // The next iteration retries.
             throw e;
         }
         // However often a large zone changes, this takes at most half of a CPU.
@@ -273,7 +273,10 @@ public class PodDatapath
         return true;
     }
 
-    /** Nothing changes before everything is known: what the agent before this one built is right until then. */
+    /**
+     * Compiles and applies the policies. It changes nothing until all inputs are known, so the previous process's maps
+     * stay in force until then.
+     */
     private synchronized void build(Datapath kernel) {
         Supplier<List<EndpointSlice>> known = slices;
         Policies rules = policies;
@@ -298,7 +301,7 @@ public class PodDatapath
         sources.update(known, rules.all(), rules.namespaces(), own);
         List<Object> material = List.of(sources.version(), excluded, Map.copyOf(links), apiClients(byUid));
         if (material.equals(builtOf)) {
-            return; // some Service has changed
+            return; // The inputs of the policies are unchanged.
         }
         builtOf = List.of();
         PolicyCompiler latest = new PolicyCompiler(sources.index(), excluded);
