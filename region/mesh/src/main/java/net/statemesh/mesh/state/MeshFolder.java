@@ -20,7 +20,7 @@ import net.statemesh.mesh.membership.WireGuardSecret;
 
 /** The files of the mesh on one machine. Each is replaced atomically, has mode 0600 and states its format version. */
 public record MeshFolder(Path path) {
-    /** Where an installed machine keeps them. */
+    /** The folder on an installed machine. */
     public static final Path DEFAULT = Path.of("/var/lib/statemesh/mesh");
 
     private static final int FORMAT = 1;
