@@ -10,5 +10,5 @@
   </parent>
   <artifactId>block</artifactId>
   <name>block</name>
-  <description>pure: how copies of a volume are kept, written together, fenced and rebuilt</description>
+  <description>Volume replication as pure logic: replica files, fencing, repair, the catalog and placement.</description>
 </project>
