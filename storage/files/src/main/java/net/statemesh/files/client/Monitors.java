@@ -10,7 +10,7 @@ import net.statemesh.files.model.Errno;
 final class Monitors {
     private Monitors() {}
 
-    /** Returns whether the condition holds. Whoever makes it true must notify the monitor. */
+    /** Returns whether the condition holds. The thread that makes it true must notify the monitor. */
     static boolean await(Object monitor, BooleanSupplier condition, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         synchronized (monitor) {

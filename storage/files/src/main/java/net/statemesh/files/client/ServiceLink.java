@@ -194,7 +194,8 @@ public final class ServiceLink implements AutoCloseable {
         if (response.errno() == Errno.ESTALE) {
             LOG.warn(
                     "The session has expired. Its locks and buffered writes are lost, and the affected files now fail with EIO.");
-            // The listener comes first: whoever sees the new generation also sees the files that have failed.
+            // The listener is called first, so that a thread that sees the new generation also sees the files that have
+            // failed.
             listener.onSessionLost();
             endGeneration();
             Files.delete(settings.sessionFile());

@@ -22,9 +22,11 @@ import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.model.Inode;
 
 /**
- * Executes all changes on one thread. The tasks that queue up during a commit form the next batch, which needs only one sync of the database.
+ * Executes all changes on one thread. The tasks that queue up during a commit form the next batch, which needs only one
+ * sync of the database.
  *
- * <p>After a failed commit, nobody knows what was stored. The engine therefore stops, and a new process continues from the database.
+ * <p>After a failed commit, it is unknown what was stored. The engine therefore stops, and a new process continues from
+ * the database.
  */
 public final class Engine implements AutoCloseable {
     private static final int MAX_BATCH = 64;

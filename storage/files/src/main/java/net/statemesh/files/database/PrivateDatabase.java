@@ -94,7 +94,7 @@ public final class PrivateDatabase {
     private static void stop(ProcessHandle server) throws InterruptedException {
         server.destroy();
         Instant deadline = Instant.now().plus(STOP_TIMEOUT);
-        // An exited process that nobody has reaped counts as alive, but has no command line.
+        // A zombie process counts as alive, but has no command line.
         while (server.info().commandLine().isPresent() && Instant.now().isBefore(deadline)) {
             Thread.sleep(POLL);
         }

@@ -28,7 +28,7 @@ public interface Operations {
 
     record Usage(long usedBytes, long inodes, Quota quota) {}
 
-    /** Returns until when the kernel may cache what it is told now, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} until which the kernel may cache a response that is sent now. */
     long cacheDeadline();
 
     Inode attributes(long inode);

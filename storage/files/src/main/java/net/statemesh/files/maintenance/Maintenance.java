@@ -62,7 +62,7 @@ public final class Maintenance {
     private Instant nextBackup = Instant.MIN;
     private Instant nextGc;
 
-    /** {@code onSuperseded} is told when another database has taken over the bucket. The service must then stop. */
+    /** {@code onSuperseded} is called when another database has taken over the bucket. The service must then stop. */
     public Maintenance(
             RecordStore records, Engine engine, Blocks blocks, Clock clock, Consumer<StateMeshException> onSuperseded) {
         this.records = records;

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A byte string with value semantics and unsigned order. It shares its array, which nobody changes afterwards. */
+/** A byte string with value semantics and unsigned order. It shares its array, which must not be changed afterwards. */
 public final class Bytes implements Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 

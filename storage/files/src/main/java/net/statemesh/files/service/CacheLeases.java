@@ -128,7 +128,7 @@ final class CacheLeases {
         release(now);
     }
 
-    /** Responds where leases have ended. */
+    /** Sends the held responses that no longer wait for any lease. */
     synchronized void release(long now) {
         leases.removeIf(lease -> lease.connection == null && lease.end <= now);
         for (Iterator<Waiter> each = waiters.iterator(); each.hasNext(); ) {
