@@ -72,7 +72,7 @@ final class SignatureV4 {
     private static String canonicalHeaders(RequestHead request, String signedHeaders) {
         StringBuilder headers = new StringBuilder(256);
         for (String name : signedHeaders.split(";", -1)) {
-            // A proxy answers Expect itself and removes it, and the header has only one possible value.
+            // A proxy handles Expect itself and removes it, and the header has only one possible value.
             String value = request.headers().getOrDefault(name, name.equals("expect") ? "100-continue" : "");
             headers.append(name)
                     .append(':')

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
     /** An unread body up to this size is discarded, so that the connection can be used again. */
     private static final long MAX_DISCARDED_BYTES = 256 << 10;
-    /** This much of a document is copied behind the head, so that a short response takes one write. */
+    /** This much of a document is copied after the headers, so that a short response takes one write. */
     private static final int MAX_COPIED_BYTES = 32 << 10;
 
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
@@ -88,7 +88,9 @@ public final class Exchange {
         }
     }
 
-    /** Sends the head together with the beginning of the content. {@link #write} and {@link #transfer} send the rest. */
+    /**
+     * Sends the headers together with the beginning of the content. {@link #write} and {@link #transfer} send the rest.
+     */
     public void respond(int status, long contentLength, ByteBuffer beginning) throws IOException {
         if (contentLength() == 0) {
             // botocore mishandles the next response on a connection if it sent an empty body and got no 100 Continue.

@@ -44,7 +44,7 @@ public final class Buckets {
         return view.keys.get(accessKeyId);
     }
 
-    /** In the order of their names. */
+    /** Returns all buckets, sorted by name. */
     public Collection<Bucket> all() {
         return view.buckets.values();
     }
