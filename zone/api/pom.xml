@@ -10,10 +10,9 @@
   </parent>
   <artifactId>api</artifactId>
   <name>api</name>
-  <description>the nouns: custom resources, labels, reasons</description>
+  <description>Custom resources, labels, reasons and validation, shared by all zone components.</description>
 
   <dependencies>
-    <!-- whoever knows the nouns knows their errors, as ever -->
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>cron</artifactId>
