@@ -10,7 +10,7 @@
   </parent>
   <artifactId>dns</artifactId>
   <name>dns</name>
-  <description>names of a zone's services and replicas, as the Kubernetes DNS specification has them</description>
+  <description>Name resolution for Services and replicas, following the Kubernetes DNS specification.</description>
 
   <dependencies>
     <dependency>
