@@ -10,5 +10,5 @@
   </parent>
   <artifactId>health</artifactId>
   <name>health</name>
-  <description>who is alive: heartbeats, suspicion, probes, leases and fencing, as pure state machines</description>
+  <description>Failure detection as pure state machines: heartbeats, suspicion, probes, leases and fencing.</description>
 </project>
