@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <!-- before dnsjava: Java takes the first resolver of names that it finds -->
+    <!-- This must precede dnsjava, because Java uses the first name resolver that it finds. -->
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>load</artifactId>
