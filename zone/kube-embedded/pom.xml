@@ -10,7 +10,7 @@
   </parent>
   <artifactId>kube-embedded</artifactId>
   <name>kube-embedded</name>
-  <description>one machine's Kubernetes API server</description>
+  <description>The embedded Kubernetes API server of a local zone.</description>
 
   <dependencies>
     <dependency>
