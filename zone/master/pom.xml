@@ -100,7 +100,7 @@
 
   <build>
     <plugins>
-      <!-- nodes that are played, for the tests of who may do what, in contract -->
+      <!-- The permission tests in tests/contract use the tests' simulated nodes. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -30,7 +30,10 @@ final class VolumeRoles {
 
     private VolumeRoles() {}
 
-    /** Of all Secrets, the controller of volumes reads their keys, and in each project what opens its buckets. */
+    /**
+     * Returns the volume controller's roles. The only Secrets that it may read are the volume keys and each project's
+     * credentials for backup buckets.
+     */
     static List<HasMetadata> ofVolumeController() {
         String name = VolumeNames.KEY_NAMESPACE;
         return List.of(
@@ -60,7 +63,10 @@ final class VolumeRoles {
                         .build());
     }
 
-    /** On a cluster, storage services read the directory and ask for certificates; the controller gives both, and makes no pods. */
+    /**
+     * Returns the additional roles for a cluster. Storage services read the directory and request certificates. The
+     * controller writes the directory and signs the certificates, but cannot create pods.
+     */
     static List<HasMetadata> ofStoragePods() {
         String keys = VolumeNames.KEY_NAMESPACE;
         String services = VolumeNames.SERVICES;

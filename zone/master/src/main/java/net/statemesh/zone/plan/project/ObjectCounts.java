@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.ApiGroup;
 
-/** Limits the objects of a self-service project. Nobody has vetted its owner, and objects take space in the API server without being billed. */
+/**
+ * Limits the objects of a self-service project. Its owner has not been vetted, and objects take space in the API server
+ * without being billed.
+ */
 final class ObjectCounts {
     private static final String MAX_CONFIGURATION = "200";
     private static final List<String> CONFIGURATION = List.of(
