@@ -86,6 +86,8 @@ class MoneyCommandsTest {
                 .doesNotContain("0000000");
         assertThat(fails("wallet balance 0x7E5F4552091A69125d5DfCb7b8C2659029395BDF --pot ~/pot"))
                 .contains("checksum");
+        assertThat(fails("chain send 0x7E5F4552091A69125d5DfCb7b8C2659029395BDF 1 --key ~/key"))
+                .contains("checksum");
         assertThat(fails(open(USER.address()))).contains("--arbiter");
         assertThat(chain.block()).isEqualTo(before);
         assertThat(Pot.parse(run(open(OPERATOR))).payments())

@@ -54,7 +54,7 @@ final class Send implements Callable<Integer> {
     @Override
     public Integer call() {
         BigInteger wei = Amounts.parse(amount);
-        Address recipient = Address.ofHex(ShowAccount.checked(to));
+        Address recipient = ShowAccount.parse(to);
         if (!input.matches("0x([0-9a-fA-F]{2})*")) {
             throw ChainErrors.badValue("--input", input, "0x and an even number of hexadecimal digits");
         }
