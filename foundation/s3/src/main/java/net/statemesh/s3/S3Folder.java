@@ -98,11 +98,14 @@ public final class S3Folder implements AutoCloseable {
 
     /** Returns whether a customer's store may have this address. Link-local addresses are never allowed. */
     public static boolean isAllowed(InetAddress address, boolean privateEndpoints) {
-        boolean isUniqueLocal = address instanceof Inet6Address && (address.getAddress()[0] & 0xfe) == 0xfc;
+        byte[] bytes = address.getAddress();
+        boolean isUniqueLocal = address instanceof Inet6Address && (bytes[0] & 0xfe) == 0xfc;
+        boolean isCarrierNat = bytes.length == 4 && bytes[0] == 100 && (bytes[1] & 0xc0) == 64; // RFC 6598
         boolean isPrivate = address.isLoopbackAddress()
                 || address.isAnyLocalAddress()
                 || address.isSiteLocalAddress()
-                || isUniqueLocal;
+                || isUniqueLocal
+                || isCarrierNat;
         return !address.isLinkLocalAddress() && (privateEndpoints || !isPrivate);
     }
 

@@ -56,6 +56,12 @@ class AllowedAddressTest {
         assertAllowed(InetAddress.ofLiteral(address), false, false);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"100.64.0.0", "100.127.255.255", "::ffff:100.64.0.1"})
+    void carrierGradeNatAddressNeedsPermission(String address) {
+        assertAllowed(InetAddress.ofLiteral(address), false, true);
+    }
+
     private static void assertAllowed(InetAddress address, boolean byDefault, boolean withPermission) {
         assertThat(S3Folder.isAllowed(address, false)).as("by default").isEqualTo(byDefault);
         assertThat(S3Folder.isAllowed(address, true)).as("with permission").isEqualTo(withPermission);
