@@ -3,8 +3,13 @@ package net.statemesh.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** These tests only classify addresses, and open no connection. */
@@ -60,6 +65,24 @@ class AllowedAddressTest {
     @ValueSource(strings = {"100.64.0.0", "100.127.255.255", "::ffff:100.64.0.1"})
     void carrierGradeNatAddressNeedsPermission(String address) {
         assertAllowed(InetAddress.ofLiteral(address), false, true);
+    }
+
+    /** Unlike a literal, the address in an AAAA record can reach the guard as an {@link Inet6Address}. */
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, true, true", "127.0.0.1, false, true", "10.0.0.1, false, true", "169.254.0.1, false, false"
+    })
+    void mappedAddressCountsAsItsIpv4Address(String ipv4, boolean byDefault, boolean withPermission)
+            throws UnknownHostException {
+        byte[] mapped = InetAddress.ofLiteral("::" + ipv4).getAddress();
+        Arrays.fill(mapped, 10, 12, (byte) 0xff);
+
+        assertAllowed(Inet6Address.getByAddress("store.test", mapped, -1), byDefault, withPermission);
+    }
+
+    @Test
+    void nat64AddressCountsAsItsIpv4Address() {
+        assertAllowed(InetAddress.ofLiteral("64:ff9b::10.0.0.1"), false, true);
+        assertAllowed(InetAddress.ofLiteral("64:ff9b::169.254.0.1"), false, false);
     }
 
     private static void assertAllowed(InetAddress address, boolean byDefault, boolean withPermission) {
