@@ -36,6 +36,7 @@ public final class S3Folder implements AutoCloseable {
             Pattern.compile("(https?://([\\w.-]+|\\[[\\p{XDigit}:]+])(?::\\d{1,5})?)/([\\w.-]+)((?:/[\\w.-]+)*)");
 
     private static final int MAX_EMPTY_PAGES = 1_000;
+    private static final int MAX_PORT = 65_535;
     private static final Pattern HOST_LABEL = Pattern.compile("[a-z0-9][a-z0-9-]{1,61}[a-z0-9]");
     private static final Pattern IP_ADDRESS = Pattern.compile("[\\d.]+|\\[.*");
 
@@ -85,7 +86,12 @@ public final class S3Folder implements AutoCloseable {
         }
         host = access.virtualHosted() ? bucket + "." + parts.group(2) : parts.group(2);
         requireAllowed();
-        client = connection.client(URI.create(parts.group(1)), access);
+        URI endpoint = URI.create(parts.group(1));
+        if (endpoint.getHost() == null || endpoint.getPort() > MAX_PORT) {
+            throw new IOException("the " + field + " is '" + url + "': its host must be an IP address or a DNS name"
+                    + " without underscores, and its port at most " + MAX_PORT);
+        }
+        client = connection.client(endpoint, access);
     }
 
     /** Runs before every request, because the name may have a new address. The JDK caches the lookup. */

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FolderUrlTest {
@@ -69,6 +70,18 @@ class FolderUrlTest {
                 .isThrownBy(() -> network.write(url, ACCESS, true))
                 .withMessageContainingAll("the backup URL is '" + url + "'", "https://HOST/BUCKET/FOLDER");
         assertThat(network.resolved).isEmpty();
+    }
+
+    /** The names resolve, as the names of containers with an underscore do. */
+    @ParameterizedTest
+    @CsvSource({"my_store.test, 9000", "store-.test, 9000", "store.test, 65536"})
+    void invalidHostOrPortIsRefusedBeforeAnyRequest(String host, int port) {
+        network.define(host, "192.0.2.1");
+
+        assertThatIOException()
+                .isThrownBy(() -> network.write("https://" + host + ":" + port + "/vault", ACCESS, false))
+                .withMessageContainingAll("the backup URL", host + ":" + port, "65535");
+        assertThat(network.requested).isEmpty();
     }
 
     @Test
