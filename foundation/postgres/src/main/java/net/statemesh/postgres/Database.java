@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.statemesh.api.error.StateMeshException;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /** A pool of connections. It connects on demand, so it outlives restarts of the server. */
 public final class Database implements AutoCloseable {
@@ -46,6 +48,10 @@ public final class Database implements AutoCloseable {
         // The pool rolls back a connection that is returned without a commit.
         try (Connection connection = pool.getConnection()) {
             T result = work.apply(new Sql(connection));
+            // After a failed statement, the server turns a commit into a rollback, and the driver reports success.
+            if (connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.FAILED) {
+                throw new SQLException("The transaction was rolled back, because one of its statements failed.");
+            }
             connection.commit();
             return result;
         } catch (SQLException e) {

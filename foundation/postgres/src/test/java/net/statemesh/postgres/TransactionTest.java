@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import net.statemesh.api.error.StateMeshException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,19 @@ class TransactionTest {
 
         assertThat(error).contains(cause).doesNotContain(postgres.url.password());
         assertThat(runs).hasValue(1);
+        assertThat(ids()).isEmpty();
+    }
+
+    @Test
+    void transactionFailsEvenIfItsWorkCatchesTheErrorOfAStatement() {
+        String error = printed(
+                PostgresErrors.FAILED,
+                () -> postgres.database.write(sql -> {
+                    sql.update("insert into item values (1)");
+                    assertThatThrownBy(() -> sql.update("select 1 / 0")).isInstanceOf(StateMeshException.class);
+                }));
+
+        assertThat(error).contains("rolled back");
         assertThat(ids()).isEmpty();
     }
 
