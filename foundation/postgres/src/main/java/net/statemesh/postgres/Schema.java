@@ -64,7 +64,11 @@ public record Schema(List<String> migrations, List<String> tables) {
 
     private void load(Sql sql, Path dump) {
         try (ZipFile zip = new ZipFile(dump.toFile())) {
-            migrate(sql, Integer.parseInt(zip.getComment()));
+            String version = String.valueOf(zip.getComment());
+            if (!version.matches("\\d{1,9}")) {
+                throw new IOException("the comment of the ZIP file is not a schema version");
+            }
+            migrate(sql, Integer.parseInt(version));
             for (ZipEntry table : Collections.list(zip.entries())) {
                 sql.copy()
                         .copyIn(

@@ -151,6 +151,18 @@ class DumpTest {
         assertThat(postgres.tables()).isEmpty();
     }
 
+    /** An archive loses its comment when it is unpacked and packed again. */
+    @Test
+    void dumpWithoutASchemaVersionIsNamedAndRestoresNothing() throws IOException {
+        writeZip("", "1\n");
+
+        assertThatThrownBy(() -> restore(FIRST))
+                .hasMessage(dump + " cannot be read")
+                .cause()
+                .hasMessageContaining("schema version");
+        assertThat(postgres.tables()).isEmpty();
+    }
+
     private void writeZip(String comment, String owners) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(dump))) {
             zip.setComment(comment);
