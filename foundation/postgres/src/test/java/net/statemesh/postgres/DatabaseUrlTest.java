@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.postgres;
 
+import static net.statemesh.postgres.Failures.printed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -28,5 +29,17 @@ class DatabaseUrlTest {
 
         assertThat(url.password()).isEmpty();
         assertThat(url).hasToString("jdbc:postgresql://db.test/shop");
+    }
+
+    /** The driver's own error for such a URL would quote it with all its options. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"db.test:port/shop?", "db.test:0/shop?", "db.test:65536/shop?", "db.test?sslrootcert=/ca.pem&"})
+    void invalidPortOrMissingDatabaseIsRefusedWithoutThePassword(String address) {
+        String text = "postgresql://ada@" + address + "password=secret";
+
+        assertThat(printed(PostgresErrors.BAD_URL, () -> DatabaseUrl.parse("--option", text)))
+                .contains("--option")
+                .doesNotContain("secret");
     }
 }
