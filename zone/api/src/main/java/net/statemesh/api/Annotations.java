@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** Annotation keys that several components share. */
+/**
+ * Annotation keys that several components share. Each comment begins with the kind of object that has the annotation.
+ */
 public final class Annotations {
     private static final String PREFIX = ApiGroup.GROUP + "/";
 
@@ -9,13 +11,18 @@ public final class Annotations {
     public static final String ACTOR = PREFIX + "actor";
     /** On pods: the scheduler's last decision as compact JSON. */
     public static final String DECISION = PREFIX + "decision";
-    /** On pods: the application's restart nonce when the pod was created. */
+    /**
+     * On pods: the application's {@code spec.restartNonce} when the pod was created. Changing that field restarts every
+     * replica.
+     */
     public static final String RESTART_NONCE = PREFIX + "restart-nonce";
     /** On pods: the number of reserved GPUs; absent means none. */
     public static final String GPUS = PREFIX + "gpus";
-    /** On pods of a gang: how many replicas are scheduled together or not at all. */
+    /**
+     * On pods of a gang, which is a group of replicas that are scheduled together or not at all: the size of the group.
+     */
     public static final String GANG_SIZE = PREFIX + "gang-size";
-    /** On pods of a gang: seconds until an unscheduled gang is reported. */
+    /** On pods of a gang: the seconds after which a gang that is still unscheduled is reported as timed out. */
     public static final String GANG_TIMEOUT_SECONDS = PREFIX + "gang-timeout-seconds";
     /** On objects that the master keeps for a node: the node's name, which may be too long for the object's name. */
     public static final String NODE = PREFIX + "node";
@@ -46,17 +53,20 @@ public final class Annotations {
     public static final String RULES = PREFIX + "rules";
 
     /**
-     * On Ingresses: a JSON list of {@link net.statemesh.api.ingress.Branch}es for each host. On applications: closed
-     * paths.
+     * On Ingresses: a JSON list of {@link net.statemesh.api.ingress.Branch}es, which are extra paths on each of its
+     * hosts. On applications: a list in the same format, of paths that routers must refuse to serve.
      */
     public static final String BRANCHES = PREFIX + "branches";
 
     /**
-     * On workload pods in a project: the {@link net.statemesh.api.application.Priority} at which the scheduler caps
-     * theirs.
+     * On pods of workloads such as Deployments: the highest {@link net.statemesh.api.application.Priority} that their
+     * project allows. The scheduler lowers a pod's priority to it.
      */
     public static final String HIGHEST_PRIORITY = PREFIX + "highest-priority";
-    /** On the zone's namespace: {@code own} on the embedded API server, {@code dedicated} on the Kubernetes of {@code zone create}. */
+    /**
+     * On the system namespace: the kind of API server. It is {@code own} for the embedded one, and {@code dedicated}
+     * for the Kubernetes that {@code statemesh zone create} installs.
+     */
     public static final String ENGINE = PREFIX + "engine";
 
     private Annotations() {}

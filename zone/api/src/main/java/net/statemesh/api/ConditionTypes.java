@@ -3,7 +3,10 @@ package net.statemesh.api;
 
 import java.util.List;
 
-/** Types of {@link Condition}. */
+/**
+ * Types of {@link Condition}. Each comment names the kind of object that has the condition, and what {@code True}
+ * means.
+ */
 public final class ConditionTypes {
     /** Application: the spec passed validation. */
     public static final String ACCEPTED = "Accepted";
@@ -13,7 +16,7 @@ public final class ConditionTypes {
     public static final String PROGRESSING = "Progressing";
     /** Application: the newest release did not become ready and an earlier one took over. */
     public static final String ROLLED_BACK = "RolledBack";
-    /** Node: the verdict of the health protocol. Absent if the node has never sent a heartbeat. */
+    /** Node: the master's failure detector considers it alive. Absent if the node has never sent a heartbeat. */
     public static final String ALIVE = "Alive";
     /** Node: its Lease has been stale for so long that its replicas are replaced. Absent if that has never happened. */
     public static final String LOST = "Lost";
@@ -23,7 +26,8 @@ public final class ConditionTypes {
     /** Node: volumes still depend on it, so a drain is incomplete. Absent if none ever did. */
     public static final String KEEPS_VOLUMES = "KeepsVolumes";
     /**
-     * Node: the chain has elected it. This is informational; the master uses {@link net.statemesh.api.node.NodeSet}.
+     * Node: the blockchain has elected it to run the zone's replicas. This is informational; the master uses
+     * {@link net.statemesh.api.node.NodeSet}.
      */
     public static final String ELECTED = "Elected";
     /** Node: the node agent enforces network policies. Absent on nodes that run another kubelet. */

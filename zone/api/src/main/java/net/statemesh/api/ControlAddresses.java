@@ -3,9 +3,15 @@ package net.statemesh.api;
 
 import java.util.List;
 
-/** The public addresses of a zone's control machines, each of which has an API server, a router and a registry. */
+/**
+ * The public addresses of a zone's control machines, which run the control plane of a zone from {@code statemesh zone
+ * create}. Each has an API server, a router and a registry.
+ */
 public final class ControlAddresses {
-    /** Their key in the zone's ConfigMap. Other kinds of zone do not have it. */
+    /**
+     * The key of the comma-separated addresses in the zone's ConfigMap. It is absent in a zone without control
+     * machines.
+     */
     public static final String KEY = "controlMachines";
 
     public static final int REGISTRY_PORT = 5000;

@@ -49,10 +49,10 @@ public record EdgeSettings(
         String acmeContact,
         String acmeProfile,
         List<String> trustedProxies) {
-    /** On Kubernetes, each port needs an entry in the router pod's spec. */
+    /** The size limit of {@code udpPorts}. On Kubernetes, each port needs an entry in the router pod's spec. */
     public static final int MAX_UDP_PORTS = 1000;
 
-    /** Lower ports are reserved for the routers. */
+    /** The lowest port that {@code udpPorts} may include. Lower ports are reserved for the routers. */
     public static final int FIRST_FREE_PORT = 10_000;
 
     private static final int MAX_PORT = 65_535;

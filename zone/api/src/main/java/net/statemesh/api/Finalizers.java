@@ -3,7 +3,7 @@ package net.statemesh.api;
 
 /** The finalizers that StateMesh sets. */
 public final class Finalizers {
-    /** The master empties the project's namespace first. */
+    /** Keeps a deleted Project until the master has emptied its namespace. */
     public static final String PROJECT = ApiGroup.GROUP + "/project";
 
     private Finalizers() {}

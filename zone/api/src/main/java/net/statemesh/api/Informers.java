@@ -13,17 +13,23 @@ import java.util.ArrayList;
 
 /** Creates informers for kinds of which a large zone has many objects. They do not resync, and the caller starts them. */
 public final class Informers {
-    /** A page is cached before the next one is requested, which bounds the time and memory of each response. */
+    /** The page size of a list request. Paging bounds the time and memory of each response. */
     private static final long PAGE_OBJECTS = 500;
 
     private static final long NO_RESYNC = 0;
 
-    /** The API server's own limit. A page that times out starts the whole list again, which adds to the load that has delayed it. */
+    /**
+     * Equals the API server's own request timeout. A shorter one would add load to a slow server, because a page that
+     * times out restarts the whole list.
+     */
     private static final int PAGE_TIMEOUT_MILLIS = 60_000;
 
     private Informers() {}
 
-    /** Returns a client for the informers of a service that runs beside its API server. It shares the given client's connections, and needs no closing. */
+    /**
+     * Returns a client with a long timeout for list requests, for the informers of a service that runs near its API
+     * server. It shares the given client's connections, and needs no closing.
+     */
     public static KubernetesClient listClient(KubernetesClient client) {
         RequestConfig requests = new RequestConfigBuilder(
                         client.getConfiguration().getRequestConfig())
@@ -32,12 +38,12 @@ public final class Informers {
         return client.newClient(requests).adapt(KubernetesClient.class);
     }
 
-    /** Keeps whole objects. */
+    /** Creates an informer that caches whole objects. */
     public static <T extends HasMetadata> SharedIndexInformer<T> paged(Informable<T> objects) {
         return objects.withLimit(PAGE_OBJECTS).runnableInformer(NO_RESYNC);
     }
 
-    /** Keeps objects without their managed fields, which are about half of their memory. */
+    /** Creates an informer that drops {@code managedFields}, which take about half of an object's memory. */
     public static <T extends HasMetadata> SharedIndexInformer<T> lean(Informable<T> objects) {
         return paged(objects).itemStore(new BasicItemStore<T>(Cache::metaNamespaceKeyFunc) {
             @Override

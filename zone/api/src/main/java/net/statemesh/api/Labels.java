@@ -35,11 +35,17 @@ public final class Labels {
     /** On nodes: the node operator, whose nodes can fail together. */
     public static final String OPERATOR = PREFIX + "operator";
 
-    /** On nodes: the address of the key to which its Time Tower is bound, as {@code 0x} and 40 hex digits. */
+    /**
+     * On nodes: the Ethereum address of the node's key, as {@code 0x} and 40 hex digits. The node's Time Tower, its
+     * proof of uptime on the chain, is bound to that key.
+     */
     public static final String NODE_KEY = PREFIX + "node-key";
-    /** On nodes: the profile the operator offers ({@code HPC}, {@code GPU}, {@code CLOUD}, {@code EDGE}); absent means CLOUD. */
+    /**
+     * On nodes: the {@link net.statemesh.api.project.Profile} that the operator offers ({@code HPC}, {@code GPU},
+     * {@code CLOUD}, {@code EDGE}); absent means CLOUD.
+     */
     public static final String NODE_PROFILE = PREFIX + "profile";
-    /** On nodes: the only project that may use this node ({@code MYNODE}). */
+    /** On nodes: the only project that may use this node, as with the profile {@code MYNODE}. */
     public static final String NODE_PROJECT = PREFIX + "only-project";
 
     /** On nodes: {@code true} for a machine that joined an existing cluster by invitation. */

@@ -24,8 +24,9 @@ public final class NodeAgent {
     private NodeAgent() {}
 
     /**
-     * Whether StateMesh's agent runs the node. That agent runs the health protocol itself and writes only changes, so
-     * the master updates the status while it is silent. For other kubelets, Kubernetes does that.
+     * Whether StateMesh's agent runs the node. That agent sends heartbeats itself and writes the Node's status only
+     * when it changes, so the master must update the status when the agent stops reporting. For other kubelets,
+     * Kubernetes does that.
      */
     public static boolean runs(Node node) {
         return kubelet(node).endsWith(OWN);

@@ -51,18 +51,18 @@ public final class Reason {
     /** The image or the user data of a virtual machine is invalid. */
     public static final String BOOT_DATA_REJECTED = "BootDataRejected";
 
-    /** The pod that receives a running guest was created. */
+    /** A live migration has begun: the pod that will receive the running virtual machine was created. */
     public static final String MIGRATION_STARTED = "MigrationStarted";
 
-    /** The guest has left this pod for another node. */
+    /** The virtual machine has moved from this pod to another node. */
     public static final String MIGRATED = "Migrated";
 
-    /** An attempt to move a running guest has failed. */
+    /** A live migration has failed. */
     public static final String MIGRATION_FAILED = "MigrationFailed";
 
     // why a file system is not ready
 
-    /** The metadata service cannot use the bucket's endpoint, region or keys, or the passphrase. */
+    /** The file system's metadata service cannot use the bucket's endpoint, region or keys, or the passphrase. */
     public static final String BUCKET_REJECTED = "BucketRejected";
 
     // why a replica started or ended
@@ -78,9 +78,9 @@ public final class Reason {
     public static final String NODE_LOST = "NodeLost";
     /** The node's heartbeats are arriving. */
     public static final String NODE_HEARD = "NodeHeard";
-    /** No witness can reach the node. */
+    /** Other nodes have probed the node at the master's request, and none can reach it. */
     public static final String NODE_DEAD = "NodeDead";
-    /** Witnesses reach the node's agent, but the master does not. */
+    /** Other nodes reach the node's agent, but the master does not. */
     public static final String NODE_LINK_CUT = "NodeLinkCut";
     /** The node's machine responds, but its agent does not. */
     public static final String NODE_AGENT_AWAY = "NodeAgentAway";
@@ -92,17 +92,17 @@ public final class Reason {
     public static final String VERDICTS_WITHHELD = "VerdictsWithheld";
 
     public static final String VERDICTS_RESUMED = "VerdictsResumed";
-    /** The replacement is queued behind those of other replicas from dead nodes. */
+    /** Replicas of dead nodes are replaced a few at a time, and this application's are still queued. */
     public static final String REPLACEMENT_WAITS = "ReplacementWaits";
 
-    /** The mount of one of its volumes has failed, so the agent restarts the containers that use it. */
+    /** A volume mount of the pod has failed, so the agent restarts the containers that use it. */
     public static final String VOLUME_MOUNT_FAILED = "VolumeMountFailed";
 
     public static final String REPLICA_FAILED = "ReplicaFailed";
     public static final String SCHEDULED = "Scheduled";
     /** The replica was evicted for one of higher priority. */
     public static final String PREEMPTED = "Preempted";
-    /** A gang could not be scheduled within its timeout. */
+    /** Replicas that must be scheduled together (a gang) could not be scheduled within their timeout. */
     public static final String GANG_TIMED_OUT = "GangTimedOut";
     public static final String NODE_DRAINED = "NodeDrained";
 
@@ -160,7 +160,7 @@ public final class Reason {
     public static final String POLICIES_ENFORCED = "PoliciesEnforced";
     /** A network policy denied a pod's traffic. */
     public static final String CONNECTION_REFUSED = "ConnectionRefused";
-    /** A router rejected a client, or would have without {@code countOnly}. */
+    /** A router rejected a client's traffic, or would have if the limit were not a dry run ({@code countOnly}). */
     public static final String TRAFFIC_REFUSED = "TrafficRefused";
     /** A new release serves its share of requests beside the previous one. */
     public static final String CANARY = "Canary";

@@ -15,8 +15,8 @@ public final class Sidecars {
     }
 
     /**
-     * Returns a pod's peak use of a resource: either all containers with all sidecars, or one init container with the
-     * sidecars before it.
+     * Returns a pod's peak use of a resource. This is the larger of two sums: all containers with all sidecars, and any
+     * one init container with the sidecars that start before it.
      *
      * @param own returns one container's amount
      */

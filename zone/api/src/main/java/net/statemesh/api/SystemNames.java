@@ -13,23 +13,26 @@ public final class SystemNames {
     public static final String TRAFFIC_CONFIG_MAP = "traffic";
     /** ConfigMap with the project that holds each UDP port, or held it within the last day. */
     public static final String UDP_PORTS_CONFIG_MAP = "udp-ports";
-    /** Secret with the health protocol's root key, from which node keys are derived. Only the master uses it. */
+    /** Secret with the root key from which the keys for nodes' heartbeats are derived. Only the master uses it. */
     public static final String HEALTH_SECRET = "health";
     /** {@code spec.schedulerName} of every pod that the master creates. */
     public static final String SCHEDULER = "statemesh";
     /** The project that exists from the start. */
     public static final String DEFAULT_PROJECT = "default";
-    /** Certificate organisation of masters. */
+    /** The organization (O) in the masters' certificates, which is their RBAC group. */
     public static final String MASTERS_GROUP = "statemesh:masters";
     /** Value of {@code app.kubernetes.io/name} on the pods of routers. */
     public static final String ROUTER = "statemesh-ingress";
-    /** Certificate organisation of ingress routers. */
+    /** The organization (O) in the routers' certificates, which is their RBAC group. */
     public static final String INGRESS_GROUP = "statemesh:ingress";
 
     /** The name of a project's NetworkPolicy, ResourceQuota and RoleBinding. */
     public static final String PROJECT_POLICIES = "statemesh-project";
 
-    /** The ResourceQuota that allows a project's claims only the storage that its snapshots have left. */
+    /**
+     * A second ResourceQuota in a project whose snapshots use storage. Kubernetes counts only PersistentVolumeClaims,
+     * so this quota limits them to the project's storage quota minus the size of its snapshots.
+     */
     public static final String SNAPSHOT_QUOTA = "statemesh-snapshots";
 
     private SystemNames() {}

@@ -10,7 +10,7 @@ public final class ConsoleNames {
     /** The name of the console's pods, service account and roles. */
     public static final String NAME = "statemesh-console";
 
-    /** The common name in the console's certificate, and the DNS name for which it is valid. */
+    /** The common name in the console's certificate, which is its user name in RBAC. */
     public static final String USER = "statemesh:console";
 
     public static final String SERVER_NAME = "console.statemesh.internal";
@@ -23,7 +23,10 @@ public final class ConsoleNames {
     /** The service account, in the zone's namespace, as which an administrator uses the console. The console cannot issue its tokens. */
     public static final String ADMINISTRATOR_ACCOUNT = "console-admin";
 
-    /** The ClusterRole, and its binding in each project with members, with which the console removes a member who leaves. */
+    /**
+     * The ClusterRole that lets the console remove a member who leaves a project. Its RoleBinding in each project with
+     * members has the same name.
+     */
     public static final String MEMBERS_ROLE = "statemesh-console-members";
 
     /** The label of a user whom the console has registered. Its value identifies the person at the wallet or the OIDC provider. */
@@ -39,7 +42,7 @@ public final class ConsoleNames {
 
     private ConsoleNames() {}
 
-    /** No project can claim this host name. */
+    /** Returns the console's host name, which no project can claim. */
     public static String host(ZoneSettings zone) {
         return "console." + Hostnames.suffix(zone);
     }

@@ -24,7 +24,10 @@ public record ImageRepository(String path) {
 
     private static final String PAUSE = "statemesh/pause";
 
-    /** Whether it belongs to no project, which holds for the sandbox image and for a path with one component. Any user or pod may pull it. */
+    /**
+     * Whether the repository belongs to no project, as do the pause image of pod sandboxes and paths with one
+     * component. Any user or pod may pull it.
+     */
     public boolean isShared() {
         return path.equals(PAUSE) || path.indexOf('/') < 0;
     }

@@ -12,10 +12,10 @@ public enum ProjectRole {
     DEVELOPER,
     VIEWER;
 
-    /** Its value is the member's user name. */
+    /** The label of a member's RoleBinding. Its value is the member's user name. */
     public static final String MEMBER_LABEL = ApiGroup.GROUP + "/member";
 
-    /** The number of members that a project can have in addition to its primary owner. */
+    /** The number of members that a project can have in addition to the user in its {@code spec.owner}. */
     public static final int MAX_MEMBERS = 100;
 
     public String word() {

@@ -68,7 +68,10 @@ public enum SignInSetting {
         return fallback;
     }
 
-    /** Throws {@link LoginErrors#SETTING} for an unknown key, which may be a misspelled restriction. */
+    /**
+     * Returns the setting with this key. An unknown key throws {@link LoginErrors#SETTING}, because ignoring it could
+     * drop a misspelled restriction.
+     */
     public static SignInSetting of(String key) {
         return Stream.of(values())
                 .filter(setting -> setting.key.equals(key))

@@ -7,10 +7,13 @@ import java.util.stream.Stream;
 
 /** The administrator's settings for signing in and for self-service projects. The constructor rejects unknown keys and invalid values. */
 public record SignInSettings(Map<String, String> data) {
-    /** The name, in {@link UserNames#NAMESPACE}, of their ConfigMap and of the Secret with the OIDC client's credentials. */
+    /**
+     * The name of the ConfigMap with these settings, and of the Secret with the OIDC client's credentials. Both are in
+     * {@link UserNames#NAMESPACE}.
+     */
     public static final String NAME = "sign-in";
 
-    /** The keys of that Secret. */
+    /** The key of the OIDC client secret in the Secret {@link #NAME}. */
     public static final String CLIENT_SECRET = "oidcClientSecret";
 
     public static final String PROVIDER_CA = "oidcCa";

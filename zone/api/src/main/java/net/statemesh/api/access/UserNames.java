@@ -13,7 +13,10 @@ public final class UserNames {
     /** The prefix of the service account of a deploy token, which is in the token's project. */
     public static final String DEPLOY_TOKEN_PREFIX = "deploy-token-";
 
-    /** The label of a Role in which the master lists the releases of one application. Its value is the application's name. */
+    /**
+     * Marks a Role that gives a deploy token access to one application's Releases. The value is the application's name.
+     * The master keeps the Release names in the Role's rules up to date.
+     */
     public static final String RELEASES_LABEL = ApiGroup.GROUP + "/releases-of";
 
     /** The label of a user's service account. */
@@ -27,7 +30,7 @@ public final class UserNames {
         return name.matches("0x\\p{XDigit}{40}");
     }
 
-    /** The user of a wallet is named by its address in lower case. Other names are unchanged. */
+    /** Returns a wallet address in lower case, which is the name of its user. Other names are unchanged. */
     public static String canonical(String name) {
         return isWallet(name) ? name.toLowerCase(Locale.ROOT) : name;
     }

@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** Scales the replica count with the load. The target that needs the most replicas wins. */
+/** Scales the replica count with the load. If several targets are set, the one that needs the most replicas applies. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Autoscaling(

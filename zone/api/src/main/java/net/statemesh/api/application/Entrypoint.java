@@ -92,7 +92,7 @@ public record Entrypoint(
         return new Entrypoint(null, "/", PathType.PREFIX, port);
     }
 
-    /** Whether this entrypoint's path matches, ignoring better matches. */
+    /** Whether this entrypoint's path matches the request path, even if another entrypoint matches it more closely. */
     boolean covers(String requestPath) {
         String prefix = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         return requestPath.equals(path)

@@ -26,14 +26,19 @@ public record EnvVariable(
 
         @JsonPropertyDescription("Takes the value from a Secret of the project instead.") @Nullable
         SecretKey secret) {
-    /** Replaced in values by the generated host; also set in every container. */
+    /**
+     * The variable with the application's generated host. It is set in every container, and expanded in other values.
+     */
     public static final String INGRESS_DOMAIN = "INGRESS_DOMAIN";
 
     public static EnvVariable of(String name, String value) {
         return new EnvVariable(name, value, null);
     }
 
-    /** Returns a stored value, command or argument as its author typed it. A node reads {@code $$} as one dollar sign. */
+    /**
+     * Removes the escaping from a stored value, command or argument. As in Kubernetes, {@code $$} stands for one dollar
+     * sign.
+     */
     public static String unescaped(String stored) {
         return stored.replace("$$", "$");
     }

@@ -7,7 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the paths that a change of entrypoints opens to all clients. */
+/**
+ * Finds the paths that lose their guard when entrypoints change, and so become open to all clients. A guard is a rule
+ * that requires a password, a client certificate or an allowed address.
+ */
 public final class LostGuards {
     private LostGuards() {}
 
@@ -23,7 +26,10 @@ public final class LostGuards {
                 .toList();
     }
 
-    /** An exact path never serves all of a prefix, so only a prefix can stand in for one. */
+    /**
+     * Returns the entrypoint that receives the traffic of {@code place}: one at the same path, or else the longest
+     * enclosing prefix. An exact path never serves all of a prefix.
+     */
     private static Optional<Entrypoint> serving(List<Entrypoint> entrypoints, Entrypoint place) {
         return entrypoints.stream()
                 .filter(each -> each.collidesWith(place) || encloses(each, place))

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mounts {
     public static final int MAX_OF_A_KIND = 32;
 
-    /** Each file system mount needs a process on its node. */
+    /** The limit on {@link Shared} mounts, each of which needs a process on its node. */
     public static final int MAX_SHARED = 8;
 
     /** The total size of an application's files. The files of several releases must fit one ConfigMap. */

@@ -41,7 +41,9 @@ public record Placement(
         apart = Absent.list(apart);
     }
 
-    /** No failure domain may have more than {@code maxSkew} replicas above the one with the fewest. */
+    /**
+     * Spreads replicas over failure domains. The replica counts of two domains may differ by at most {@code maxSkew}.
+     */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Spread(

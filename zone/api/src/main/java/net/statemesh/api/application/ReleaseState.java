@@ -9,7 +9,7 @@ public enum ReleaseState {
     ROLLING_OUT,
     @JsonProperty("Serving")
     SERVING,
-    /** A later or earlier release replaced it. */
+    /** Another release replaced it, which after a rollback is an earlier one. */
     @JsonProperty("Superseded")
     SUPERSEDED,
     /** Its replicas did not become ready. */

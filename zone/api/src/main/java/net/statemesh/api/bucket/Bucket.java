@@ -27,7 +27,7 @@ public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements 
     /** A new value of this annotation makes the master update the status, and copy the value to {@code status.refreshed}. */
     public static final String REFRESH = ApiGroup.GROUP + "/refresh";
 
-    /** Each bucket takes one of the object server's entrypoints. */
+    /** Each bucket needs an entrypoint in the Application of the project's S3 server, and entrypoints are limited. */
     public static final int MAX_PER_PROJECT = 60;
 
     /** What {@link #isValidName} accepts, for messages. */
@@ -36,7 +36,10 @@ public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements 
 
     private static final long serialVersionUID = 1;
 
-    /** The name must also be a DNS label, and leave space for the suffix that it gets on an external cluster. */
+    /**
+     * Checks a bucket name. Besides following S3's rules, it must be a DNS label, and leave space for the suffix that
+     * is added when an external S3 cluster stores the bucket.
+     */
     public static boolean isValidName(String name) {
         return name.length() >= 3
                 && name.length() <= 40

@@ -37,12 +37,12 @@ public final class BucketSecret {
         return prefix(bucket) + key;
     }
 
-    /** Whether a variable takes its value from the Secret of a key. */
+    /** Whether an environment variable takes its value from the Secret of an access key. */
     public static boolean isSourceOf(EnvVariable variable) {
         return variable.secret() != null && variable.secret().name().matches("bucket\\.[^.]+\\.[^.]+");
     }
 
-    /** Whether any container of an application has such a variable. */
+    /** Whether any container of an application reads a variable from the Secret of an access key. */
     public static boolean isUsedBy(ApplicationSpec spec) {
         return Stream.concat(spec.initContainers().stream(), spec.containers().stream())
                 .flatMap(container -> container.env().stream())

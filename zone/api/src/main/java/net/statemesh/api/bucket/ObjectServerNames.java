@@ -11,7 +11,10 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 
-/** The names of the server that holds a project's buckets. */
+/**
+ * The names of a project's object server: the S3 server that stores its buckets, and that the master runs as an
+ * Application.
+ */
 public final class ObjectServerNames {
     /** The name of its Application, Service, volume and Secret. */
     public static final String NAME = "statemesh-objects";

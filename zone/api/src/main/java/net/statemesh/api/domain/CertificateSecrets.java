@@ -14,13 +14,13 @@ public final class CertificateSecrets {
     /** Routers may read Secrets only in this namespace. */
     public static final String NAMESPACE = "statemesh-certificates";
 
-    /** The key of the certificate chain, in PEM. */
+    /** The Secret entry with the certificate chain, in PEM. */
     public static final String CHAIN = "tls.crt";
-    /** The key of the private key, in PEM. */
+    /** The Secret entry with the private key, in PEM. */
     public static final String KEY = "tls.key";
-    /** The key of the {@code _acme-challenge} values, one per line. */
+    /** The Secret entry with the TXT values of {@code _acme-challenge} for DNS-01 challenges, one per line. */
     public static final String DNS_PROOFS = "dns-01";
-    /** The key of the account thumbprint, which follows the token in an HTTP-01 response. */
+    /** The Secret entry with the ACME account's thumbprint, which follows the token in an HTTP-01 response. */
     public static final String THUMBPRINT = "http-01";
 
     private CertificateSecrets() {}

@@ -58,7 +58,10 @@ public class CustomDomain extends CustomResource<CustomDomain.Spec, DomainStatus
         }
     }
 
-    /** Describes the accepted names if no project can use this one. Empty if the name is valid. */
+    /**
+     * Returns empty if the name is valid as a custom domain. Otherwise it describes the accepted names, for an error
+     * message.
+     */
     public static Optional<String> refusal(String name, ZoneSettings zone) {
         if (!Hostnames.isDnsName(name) || !name.matches(".*\\.[a-z][^.]*")) {
             return Optional.of("a domain such as shop.example, without *, a scheme or a path");

@@ -8,7 +8,10 @@ import java.util.UUID;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 
-/** The names of the objects that a file system consists of. */
+/**
+ * The names of the objects that make up a file system. Its data is in an S3 bucket, and its directories and locks are
+ * in a metadata service, which runs as an Application.
+ */
 public final class FileSystemNames {
     /** The CSI driver. */
     public static final String DRIVER = "files." + ApiGroup.GROUP;
@@ -16,13 +19,16 @@ public final class FileSystemNames {
     /** Marks the objects of a file system. The value is its name. */
     public static final String LABEL = ApiGroup.GROUP + "/file-system";
 
-    /** Annotation of a file system that was created for a claim, whose request is then its quota. The value is the claim's name. */
+    /**
+     * Annotation of a file system that was created for a PersistentVolumeClaim. The value is the claim's name, and the
+     * claim's storage request is the file system's quota.
+     */
     public static final String CLAIM = ApiGroup.GROUP + "/claim";
 
-    /** Leaves space for the prefix in the name of a Bucket. */
+    /** The longest file system name. It leaves space for the prefix that {@link #service} adds to name a Bucket. */
     public static final int MAX_LENGTH = 32;
 
-    /** An entry of {@link #keysSecret}, like the four after it. */
+    /** This constant and the next four name the entries of {@link #keysSecret}. */
     public static final String PASSPHRASE = "passphrase";
 
     public static final String ACCESS_KEY = "AWS_ACCESS_KEY_ID";
@@ -33,7 +39,10 @@ public final class FileSystemNames {
     /** The entry of {@link #mountSecret} with the bucket's URL, its keys and the passphrase. */
     public static final String ACCESS = "access.json";
 
-    /** The entry of {@link #mountSecret} with the metadata service's {@code HOST:PORT}. It is absent for existing objects. */
+    /**
+     * The entry of {@link #mountSecret} with the metadata service's {@code HOST:PORT}. It is absent if the file system
+     * only shows a bucket's existing objects, which needs no such service.
+     */
     public static final String SERVICE = "service";
 
     /** The name of the metadata volume within the service's Application. */
@@ -44,7 +53,7 @@ public final class FileSystemNames {
 
     private FileSystemNames() {}
 
-    /** Returns the name of the metadata service's Application, and of the zone's Bucket. */
+    /** Returns the name of the metadata service's Application, and of the Bucket if the zone stores the data. */
     public static String service(String fileSystem) {
         return "files-" + fileSystem;
     }
@@ -53,7 +62,10 @@ public final class FileSystemNames {
         return service(fileSystem) + "-" + METADATA_VOLUME;
     }
 
-    /** Returns the Secret that the owner provides. It outlives the file system. */
+    /**
+     * Returns the name of the Secret in which the owner provides the passphrase and bucket keys. It outlives the file
+     * system.
+     */
     public static String keysSecret(String fileSystem) {
         return "files." + fileSystem;
     }
@@ -63,7 +75,10 @@ public final class FileSystemNames {
         return keysSecret(fileSystem) + ".mount";
     }
 
-    /** Returns the claim through which Applications mount a file system. The dot keeps it apart from their volumes. */
+    /**
+     * Returns the name of the claim through which Applications mount a file system. It has a dot, so it cannot collide
+     * with the claims of their volumes.
+     */
     public static String sharedClaim(String fileSystem) {
         return SHARED_CLAIM + fileSystem;
     }

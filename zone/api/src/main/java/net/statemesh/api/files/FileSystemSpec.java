@@ -42,7 +42,7 @@ public record FileSystemSpec(
         rebuild = Absent.or(rebuild, false);
     }
 
-    /** Whether the mounts show the objects of a bucket, and need no metadata service. */
+    /** Whether the file system is a read-only view of a bucket's existing objects, which needs no metadata service. */
     public boolean showsExistingObjects() {
         return bucket != null && bucket.existingObjects();
     }

@@ -4,14 +4,17 @@ package net.statemesh.api.files;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The layout of the metadata service's pod. */
+/** The paths, port and exit codes of the pod that runs a file system's metadata service. */
 public final class ServicePod {
     public static final String CONTAINER = "service";
     public static final int PORT = 7420;
     public static final String VOLUME = "/data";
     public static final String ACCESS = "/etc/statemesh/access.json";
 
-    /** The exit code for a passphrase, or a content of the bucket, that the service cannot use. The termination message has the cause. */
+    /**
+     * The exit code if the service cannot use the passphrase or the bucket's contents. The termination message has the
+     * cause.
+     */
     public static final int EXIT_REJECTED = 78;
 
     /** The exit code for a bucket that is unreachable or refuses the key. The termination message has the cause. */
@@ -19,7 +22,7 @@ public final class ServicePod {
 
     private ServicePod() {}
 
-    /** Returns a command of the service's image. */
+    /** Returns the command line that runs the service's main class with these arguments, inside its image. */
     public static List<String> command(List<String> arguments) {
         return Stream.concat(
                         Stream.of(

@@ -5,15 +5,18 @@ import java.util.List;
 import net.statemesh.api.Hostnames;
 
 /**
- * One node's configuration for the health protocol, stored as JSON under {@link #KEY} in the Secret
- * {@link #secretName}. The master writes it, and no other node may read it.
+ * One node's configuration for the health protocol, which detects node failures. It is stored as JSON under
+ * {@link #KEY} in the Secret {@link #secretName}. The master writes it, and no other node may read it.
+ *
+ * <p>The master assigns each node a few other nodes as its watchers. They receive its heartbeats and grant its lease,
+ * which is its permission to use exclusive resources for the next few seconds.
  *
  * @param number the node's ID in protocol messages
  * @param master the destination of heartbeats; its number is 0
  * @param version the version of the watcher assignment
  * @param watchers the numbers of this node's watchers
  * @param watched the nodes that it watches
- * @param groups all groups from which it may still hold a lease; only a starting master reads them
+ * @param groups all sets of watchers from which it may still hold a lease; only a starting master reads them
  * @param peers how to reach each watcher and watched node
  */
 public record HealthDocument(
@@ -33,10 +36,10 @@ public record HealthDocument(
         peers = List.copyOf(peers);
     }
 
-    /** A watched node. {@code since} is the first version under which it may be granted a lease. */
+    /** A watched node. {@code since} is the first assignment version under which it may be granted a lease. */
     public record Watched(int node, long since) {}
 
-    /** The watchers of a version. */
+    /** The node's watchers in one version of the assignment. */
     public record Group(long version, List<Integer> watchers) {
         public Group {
             watchers = List.copyOf(watchers);

@@ -10,7 +10,10 @@ import java.util.Optional;
 import net.statemesh.api.Labels;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies what a route leads to. Two routes of a project have the same backend if they have an identifier in common. */
+/**
+ * Builds identifiers for the backend of a route: a port of an application, pod or Service. Two routes of a project have
+ * the same backend if they share an identifier. Routers use this to apply one route's access restrictions to the other.
+ */
 public final class BackendIds {
     private BackendIds() {}
 
@@ -22,7 +25,10 @@ public final class BackendIds {
         return "pod/" + name + ":" + port;
     }
 
-    /** These do not depend on pods, so they also hold for an application that has scaled to zero. */
+    /**
+     * Returns the identifiers of a path's Service. They do not depend on pods, so they also exist for an application
+     * that has scaled to zero.
+     */
     public static List<String> ofService(IngressPath path, @Nullable Service service) {
         if (path.service().isEmpty()) {
             return List.of();

@@ -59,7 +59,10 @@ public record Branch(
             this(service, port, weight, null);
         }
 
-        /** Stands for a reference that cannot be followed. It keeps its share of the requests, which get 500. */
+        /**
+         * Returns a placeholder for a backend reference that cannot be resolved. It keeps its share of the requests,
+         * which get 500.
+         */
         public static Backend invalid(int weight) {
             return new Backend("", 0, weight);
         }
@@ -87,7 +90,10 @@ public record Branch(
         return new Branch(path, exact, match, List.of(), null, false, new Refused(reason, Refused.Extent.PATH), null);
     }
 
-    /** Refuses everything that a regular expression might match. Pass {@code /} if the path is unknown. */
+    /**
+     * Returns a branch that responds with 500 to every path that a regular expression might match. Pass {@code /} if
+     * the path is unknown.
+     */
     public static Branch refusedBelow(String pattern, String reason) {
         Refused refused = new Refused(reason, Refused.Extent.SUBTREE);
         return new Branch(

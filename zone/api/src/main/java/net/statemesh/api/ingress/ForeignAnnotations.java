@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 import net.statemesh.api.Annotations;
 
 /**
- * Classifies the annotations of an Ingress that were written for other software. There is no registry of ingress controllers, so a guard is
- * recognized by the words in its name, whatever its domain. A false match closes a path and says why; a missed one would publish it.
+ * Classifies the annotations of an Ingress that were written for other ingress controllers or tools.
+ *
+ * <p>A guard is an annotation that restricts access. Routers cannot enforce it, so they refuse the Ingress's paths.
+ * There is no complete list of controllers, so guards are recognized by the words in their names, in any domain. A
+ * false match only blocks a path and reports why, while a missed guard would make the path public.
  */
 final class ForeignAnnotations {
     private static final Pattern OF_A_CONTROLLER = Pattern.compile(
@@ -41,7 +44,7 @@ final class ForeignAnnotations {
         annotations.keySet().removeIf(OF_A_TOOL.asMatchPredicate());
     }
 
-    /** The annotations that may ask to keep clients out. */
+    /** Returns the annotations that appear to restrict access. */
     List<String> guards() {
         return annotations.keySet().stream().filter(this::isGuard).toList();
     }

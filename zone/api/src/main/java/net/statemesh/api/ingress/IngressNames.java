@@ -11,7 +11,7 @@ import java.util.UUID;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ZoneSettings;
 
-/** Computes the requested and granted hosts of an Ingress. */
+/** Computes the hosts that an Ingress requests in its spec, and those that the master has granted in its status. */
 public final class IngressNames {
     private static final int RADIX = 36;
 

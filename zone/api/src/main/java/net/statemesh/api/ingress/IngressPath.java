@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param path empty for the default backend, which matches last
  * @param service a Service in the Ingress's namespace; empty for any other backend
  * @param port the Service port, by number or name
- * @param branch the branch that defines the path, if any; it then names the Services
+ * @param branch set if the path comes from a {@link Branch}, whose backends then replace {@code service}
  * @param rules the rules of the Ingress combined with those of the branch
  * @param refused set if the path is kept but returns an error
  */
@@ -74,8 +74,8 @@ public record IngressPath(
     }
 
     /**
-     * Returns the Service's pod selector. It is empty for ExternalName and manual endpoints, which routers never
-     * follow.
+     * Returns the Service's pod selector. The result is empty for an ExternalName Service or one with manually managed
+     * endpoints, to which routers never forward.
      */
     public static Optional<Map<String, String>> selectorOf(Service service) {
         return Optional.ofNullable(service.getSpec().getSelector())

@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
  * The paths of an Ingress as routers serve them. A path whose configuration cannot be applied stays in the list and is marked as {@link Refused}.
  *
  * @param paths in the order in which they are written, default backends last
- * @param leftOut a sentence for each thing that is not served as written
+ * @param leftOut a warning for each part of the Ingress that is not served as written
  */
 public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
-    /** Per Ingress. A router matches a host's paths linearly. */
+    /** The limit on the paths of one Ingress, because a router searches a host's paths linearly. */
     public static final int MAX_PATHS = 256;
 
-    /** For a project without verified domains. */
+    /** Reads an Ingress of a project that has no verified custom domains. */
     public static IngressRules of(Ingress ingress, ZoneSettings zone) {
         return of(ingress, zone, _ -> false);
     }
@@ -73,7 +73,10 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         return readBranches(ingress);
     }
 
-    /** The branches of an Ingress or an application. An invalid annotation may hide a guard, so it closes every path. */
+    /**
+     * Returns the branches of an Ingress or an application. An invalid annotation may contain an access restriction, so
+     * the result is then one branch that refuses every path.
+     */
     public static List<Branch> branchesOrRefusal(HasMetadata object) {
         try {
             return readBranches(object);
@@ -102,7 +105,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
         private final List<IngressPath> paths = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
         private @Nullable RouteRules common;
-        /** Applies to every path. */
+        /** Set if every path of the Ingress is refused. */
         private @Nullable Refused refusal;
 
         Reader(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
@@ -156,7 +159,9 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
             add(host, place, "", NO_PORT, branch, rules);
         }
 
-        /** Two valid sets of rules can exceed a limit together. */
+        /**
+         * Validates the merged rules of an Ingress and a branch, because two valid sets can exceed a limit together.
+         */
         private static @Nullable Refused invalid(@Nullable RouteRules rules) {
             return Stream.ofNullable(rules)
                     .flatMap(each -> RuleValidation.check("rules", each, Entrypoint.Protocol.HTTP).stream())
@@ -241,7 +246,10 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
             }
         }
 
-        /** Paths beyond the limit cannot be kept one by one, so one refusal for each host stands for them. */
+        /**
+         * Drops the paths beyond {@link #MAX_PATHS}. If a dropped path restricted access, its host refuses all
+         * unrestricted paths, which would otherwise receive its requests.
+         */
         private void limit() {
             if (paths.size() <= MAX_PATHS) {
                 return;

@@ -33,8 +33,8 @@ public enum NodeLife {
     /** It has been silent for so long that its replicas are terminated and replaced. */
     LOST,
     /**
-     * No witness can reach it. Its replicas get no requests and are replaced; those not yet replaced resume if it
-     * returns.
+     * Neither the master nor the nodes that probed it can reach it. Its replicas get no requests and are replaced;
+     * those not yet replaced resume if it returns.
      */
     DEAD,
     /** The Node object no longer exists. */
@@ -49,7 +49,10 @@ public enum NodeLife {
         return of(type -> status(node, type));
     }
 
-    /** Returns false only while the master reports missing heartbeats, so true also if the node never sent any. */
+    /**
+     * Returns false while {@code Alive} is {@code Unknown}, which means that heartbeats are missing. Returns true
+     * otherwise, even for a node that never sent any.
+     */
     public static boolean isHeard(Node node) {
         return !Condition.UNKNOWN.equals(status(node, ConditionTypes.ALIVE));
     }

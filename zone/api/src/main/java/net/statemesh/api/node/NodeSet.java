@@ -13,10 +13,11 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
 /**
- * The election result that a zone uses, stored in the ConfigMap {@code statemesh-system/node-set}. Node conditions and
- * labels cannot hold it, because nodes write those themselves.
+ * The result of the election in which the blockchain chooses the nodes that may run a zone's replicas. It is stored in
+ * the ConfigMap {@code statemesh-system/node-set}. Node conditions and labels cannot hold it, because nodes write those
+ * themselves.
  *
- * @param epoch the epoch at whose end the election took place; 0 for none
+ * @param epoch the chain's epoch at whose end the election took place; 0 for none
  * @param time the timestamp of the block at which it was read
  * @param seats the election status by node name
  */
@@ -44,9 +45,9 @@ public record NodeSet(long epoch, Instant time, Map<String, Seat> seats) {
     }
 
     /**
-     * Whether a newly read result replaces this one. A result from a lagging chain node does not. Nor does one with no
-     * elected node: the path to the chain is likelier to have failed than every machine, and replicas would have
-     * nowhere to go.
+     * Whether a newly read result should replace this one. An older result, from a lagging chain node, is ignored. So
+     * is a result with no elected node: it is likelier that the nodes cannot reach the chain than that all have failed,
+     * and replicas would have nowhere to run.
      */
     public boolean yieldsTo(NodeSet read) {
         return !read.time.isBefore(time) && read.elected() > 0 && (read.epoch != epoch || !read.seats.equals(seats));

@@ -22,8 +22,8 @@ import net.statemesh.api.StatusConditions;
  * true                 set            True      DRAINED
  * </pre>
  *
- * @param cordonedBy display text; empty if it is unknown or the node is open
- * @param drainedBy display text; empty unless a drain was requested
+ * @param cordonedBy who cordoned the node and why, for display; empty if it is unknown or the node is open
+ * @param drainedBy who requested the drain, for display; empty if there is no drain
  */
 public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
     public enum Stage {

@@ -6,9 +6,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 
 /**
- * A node's election status, which is independent of its {@link NodeLife} and {@link NodeUse}.
+ * A node's status in the blockchain's election of the zone's nodes. It is independent of {@link NodeLife} and
+ * {@link NodeUse}.
  *
- * @param height its Time Tower's height at the election
+ * @param height the number of proofs in the node's Time Tower, its record of uptime, at the election
  * @param why a human-readable explanation with the deciding numbers
  */
 public record Seat(State state, long height, String why) {

@@ -26,10 +26,10 @@ public record ZoneAddresses(Ipv4Range range) {
             .map(Ipv4Range::of)
             .toList();
 
-    /** Holds 6,112 nodes, and avoids the ranges of local zones. */
+    /** The default range has space for 6,112 nodes, and does not overlap the ranges of local zones. */
     public static final ZoneAddresses DEFAULT = new ZoneAddresses(Ipv4Range.of("10.32.0.0/11"));
 
-    /** A quarter of it is a /12, the largest Service range that every version of Kubernetes accepts. */
+    /** The Service quarter of a /10 is a /12, the largest Service range that every version of Kubernetes accepts. */
     private static final int MIN_PREFIX = 10;
 
     private static final int MAX_PREFIX = 16;
@@ -51,12 +51,15 @@ public record ZoneAddresses(Ipv4Range range) {
                 Ipv4Range.parse(text).filter(ZoneAddresses::isAccepted).orElseThrow(() -> notAccepted(field, text)));
     }
 
-    /** The mesh addresses of all machines. */
+    /** The addresses of all machines in the zone's WireGuard mesh. */
     public Ipv4Range machines() {
         return new Ipv4Range(range.first(), range.prefix() + 8);
     }
 
-    /** The first eighth of {@link #machines()}, for control machines and routers. Ingress policies do not apply to these addresses. */
+    /**
+     * The first eighth of {@link #machines()}, for control machines and routers. The ingress rules of network policies
+     * do not block these addresses.
+     */
     public Ipv4Range control() {
         return new Ipv4Range(range.first(), machines().prefix() + 3);
     }

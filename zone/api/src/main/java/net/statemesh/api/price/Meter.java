@@ -25,7 +25,10 @@ public enum Meter {
     /** Bytes that a pod sent to other zones of the region. */
     REGION("GiB", 1L << 30);
 
-    /** The meters that have a price. Only a pod's own node counts the others, so the zone cannot check them. */
+    /**
+     * The meters that have a price. The others are free, because only a pod's own node measures them and the zone
+     * cannot verify that.
+     */
     public static final List<Meter> PRICED = List.of(CPU, MEMORY, GPU, STORAGE, EGRESS);
 
     private static final int NANOS_PER_MICRO = 1000;

@@ -8,7 +8,7 @@ import net.statemesh.api.error.StateMeshException;
 /**
  * The billing terms of a zone, stored in the ConfigMap {@value #NAMESPACE}/{@value #NAME}. A zone without it is not metered.
  *
- * @param cap the highest prices, which also apply to nodes without an offer
+ * @param cap the highest prices, which also apply to nodes whose operator has set none
  * @param feeBasisPoints the network's share of each charge, in hundredths of a percent
  * @param periodSeconds the length of a billing period
  */

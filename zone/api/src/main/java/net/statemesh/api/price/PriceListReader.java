@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the price list. The permission to read it exists only in a billed zone. Elsewhere the reader asks once, and then watches the zone
- * settings until billing is announced there or the client is closed.
+ * Polls the {@link PriceList}, which only a zone with billing allows components to read. In any other zone, the reader
+ * tries once. It then watches the zone settings until {@link #announce} is called or the client is closed.
  */
 public final class PriceListReader {
     private static final Logger LOG = LoggerFactory.getLogger(PriceListReader.class);
@@ -36,7 +36,10 @@ public final class PriceListReader {
         this.client = client;
     }
 
-    /** Wakes the zone's readers, once the list and its permissions exist. */
+    /**
+     * Annotates the zone settings, so that waiting readers resume polling. Call it once the price list and its RBAC
+     * permissions exist.
+     */
     public static void announce(KubernetesClient administrator) {
         settings(administrator)
                 .patch(
@@ -44,7 +47,10 @@ public final class PriceListReader {
                         "{\"metadata\": {\"annotations\": {\"" + BILLED + "\": \"true\"}}}");
     }
 
-    /** Empty in a zone that is not metered. While the list is unreadable or malformed, the previous one applies. */
+    /**
+     * Returns the price list, or empty in a zone that is not metered. While the list is unreadable or malformed, the
+     * previous one applies. {@code now} is in seconds.
+     */
     public Optional<PriceList> read(long now) {
         if ((announcement == null || announcement.isDone()) && Math.abs(now - readAt) >= REFRESH_SECONDS) {
             readAt = now;

@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.error.StateMeshException;
 
-/** Prices in nano-dollars per unit. An operator's offer may leave meters out, and the zone's cap then applies to them. */
+/**
+ * Prices in nano-dollars per unit of each {@link Meter}. They are either the zone's cap (its maximum prices) or a node
+ * operator's offer. An offer may omit meters, and the cap then applies to them.
+ */
 public record Prices(Map<Meter, Long> nanos) {
     /** The Node annotation with the operator's offer, in the form of {@link #text()}. */
     public static final String ANNOTATION = ApiGroup.GROUP + "/prices";
@@ -73,7 +76,10 @@ public record Prices(Map<Meter, Long> nanos) {
         return equals(other) ? this : merge(other, Math::min);
     }
 
-    /** Raises this offer to at least a quarter of the cap. Other operators must honour it after a failover, so it cannot be free. */
+    /**
+     * Raises each price of this offer to at least a quarter of the cap. An offer cannot be free, because other
+     * operators must honor it when a replica fails over to their nodes.
+     */
     public Prices atLeastFloorOf(Prices cap) {
         Map<Meter, Long> raised = new HashMap<>(nanos);
         raised.replaceAll((meter, price) -> Math.max(price, cap.of(meter) / CAP_TO_FLOOR));

@@ -24,7 +24,10 @@ public record Reservation(long cpuMillis, long memoryMib, long gpus, long storag
     private static final long MIN_MEMORY_MIB = 16;
     private static final long MIB = 1L << 20;
 
-    /** Larger than any machine. It keeps an absurd request from overflowing the zone's sums. */
+    /**
+     * The upper bound for a pod's millicores and MiB. It exceeds any machine, and keeps an absurd request from
+     * overflowing the zone's sums.
+     */
     private static final long MAX_SIZE = 1L << 26;
 
     public static Reservation ofReplica(long cpuMillis, long memoryBytes, long gpus) {

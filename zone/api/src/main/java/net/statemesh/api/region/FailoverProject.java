@@ -12,9 +12,10 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.machine.DnsNames;
 
 /**
- * One of the two projects behind a regional host name, written as {@code ZONE/PROJECT/UID}.
+ * One of two projects, in different zones, whose applications fail over to each other under a shared regional host
+ * name. It is written as {@code ZONE/PROJECT/UID}.
  *
- * @param uid that of the Project, so that a stranger who later gets the same project name does not get the host name
+ * @param uid the Project's UID, so that a later project with the same name does not get the host name
  */
 public record FailoverProject(ZoneProject name, String uid) {
     private static final int DIGEST_CHARS = 13;
@@ -27,7 +28,10 @@ public record FailoverProject(ZoneProject name, String uid) {
                 : ZoneProject.parse(text.substring(0, last)).map(name -> new FailoverProject(name, uid));
     }
 
-    /** Returns the first label of a regional host name. It follows from both projects, so a third one cannot claim it. */
+    /**
+     * Returns the first DNS label of a regional host name. It contains a hash of both projects, so a third project
+     * cannot claim it.
+     */
     public String regionalLabel(String application, FailoverProject partner) {
         String owners = Stream.of(toString(), partner.toString()).sorted().collect(Collectors.joining(" "));
         try {

@@ -6,18 +6,28 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
-/** The names, labels and annotations of a zone that belongs to a region. */
+/**
+ * The names, labels and annotations of a zone that belongs to a region, a group of zones that can exchange private
+ * traffic. A peer is another zone, or a project in one. The region service imports a peer's Services and pod addresses
+ * as objects in the system namespace.
+ */
 public final class RegionNames {
     /** The key of the region's name in the zone's ConfigMap. */
     public static final String SETTING = "region";
 
-    /** The ConfigMap whose keys are the allowed peers: zones in the system namespace, and {@link ZoneProject#key} in a project. */
+    /**
+     * The ConfigMap whose keys are the allowed peers. In the system namespace, they are zone names. In a project's
+     * namespace, they are {@link ZoneProject#key}s.
+     */
     public static final String PEERS = "statemesh-peers";
 
-    /** The value of an allowed zone that may also be a name server of the regional domain, and obtain certificates for it. */
+    /**
+     * A zone's value in {@link #PEERS} if that zone may also serve DNS for the regional domain, and obtain certificates
+     * for it.
+     */
     public static final String SHARE_DOMAIN = "share-domain";
 
-    /** On that ConfigMap: a JSON object with the state of each peer. */
+    /** On a {@link #PEERS} ConfigMap: a JSON object with the state of each peer. */
     public static final String PEER_STATUS = ApiGroup.GROUP + "/peer-status";
 
     /** On an application: the {@link FailoverProject} whose application of the same name shares its regional host name. */
@@ -43,7 +53,10 @@ public final class RegionNames {
 
     private RegionNames() {}
 
-    /** Returns a label of an imported object, or an empty text. Customers can set any label, so only the system namespace counts. */
+    /**
+     * Returns a label of an imported object, or an empty string. It ignores objects outside the system namespace,
+     * because customers can set any label on their own.
+     */
     public static String imported(HasMetadata object, String label) {
         ObjectMeta metadata = object.getMetadata();
         return SystemNames.NAMESPACE.equals(metadata.getNamespace()) && metadata.getLabels() != null

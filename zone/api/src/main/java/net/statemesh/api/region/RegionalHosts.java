@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the region service tells the routers about applications with zone failover.
+ * The host names that fail over between two zones. The region service writes them, and routers serve them.
  *
  * @param domain {@code REGION.DOMAIN}, or empty in a zone without a region
  * @param nameServers the addresses of the name servers of this zone and its peers
@@ -23,8 +23,8 @@ public record RegionalHosts(String domain, List<String> nameServers, List<String
     /**
      * A regional host name of a local application.
      *
-     * @param addresses the routers that DNS should name
-     * @param relays the replicas in the other zone
+     * @param addresses the router addresses that DNS returns for the name
+     * @param relays how to reach the replicas in the other zone
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Host(String project, String application, List<String> addresses, List<Relay> relays) {}

@@ -20,7 +20,7 @@ public record ZoneProject(String zone, String project) {
                 : Optional.empty();
     }
 
-    /** Returns the form that a key of a ConfigMap can have. */
+    /** Returns {@code ZONE.PROJECT}, because a ConfigMap key cannot contain a slash. */
     public String key() {
         return zone + "." + project;
     }

@@ -6,11 +6,14 @@ import java.util.regex.Pattern;
 
 /** Recognizes paths that were written as a glob, a template or a regular expression. Routers match only exact paths and prefixes. */
 public final class PathPatterns {
-    /** Parentheses and {@code $} are not enough: OData and others use them in literal paths. */
+    /**
+     * Syntax that occurs only in patterns. Parentheses and an inner {@code $} do not count, because OData and others
+     * use them in literal paths.
+     */
     private static final Pattern EVIDENT = Pattern.compile("[*|^?#{}\\[\\]\\\\]|/:|\\.\\+|\\$$");
 
     private static final Pattern SPECIAL = Pattern.compile("[*|^?#{}\\[\\]\\\\()$+.]|(?<=/):");
-    /** The usual ways to say that a path segment ends here. */
+    /** The usual regular expressions for the end of a path segment, such as {@code (/|$)}. */
     private static final Pattern SEGMENT_END =
             Pattern.compile("(\\(/\\|\\$\\)|\\(\\$\\|/\\)|\\(/\\.[*+]\\)\\??)(\\(\\.[*+]\\)|\\.\\*)?\\$?|\\$");
 

@@ -3,12 +3,15 @@ package net.statemesh.api.route;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides which of several routes with the same host and path gets the requests. Later constants win; among equals, the older route wins. */
+/**
+ * Decides which of several routes with the same host and path gets the requests. Later constants win; among equals, the
+ * older route wins. A guard is a rule that restricts access, and a {@link Refused} route returns 500.
+ */
 public enum Precedence {
-    /** Refused, and no guard was asked for. */
+    /** The route is refused, and its configuration has no guard. */
     FALLBACK,
     OPEN,
-    /** Refused, and a guard may have been asked for. */
+    /** The route is refused, and its configuration may have a guard. */
     CLOSED,
     GUARDED;
 

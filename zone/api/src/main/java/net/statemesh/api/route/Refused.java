@@ -4,13 +4,13 @@ package net.statemesh.api.route;
 import java.util.Objects;
 
 /**
- * Marks a path whose configuration cannot be applied. Routers keep the path and return 500 for it, because dropping it would send its requests to
- * a shorter path that may have no guard.
+ * Marks a path whose configuration cannot be applied. Routers keep the path and return 500 for it, because dropping it
+ * would send its requests to a shorter path that may have no guard (no rule that restricts access).
  *
- * @param reason for the owner's events; visitors never see it
+ * @param reason the explanation in the owner's Events; visitors never see it
  */
 public record Refused(String reason, Extent extent) {
-    /** Which requests the refusal takes from the other routes of the host. Routes that have a guard of their own keep theirs. */
+    /** Which of the host's other routes the refusal overrides. It never overrides a route that has its own guard. */
     public enum Extent {
         /** The configuration asked for no guard, so any other route at the same path takes precedence. */
         FALLBACK,

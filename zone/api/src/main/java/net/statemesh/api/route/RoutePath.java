@@ -18,15 +18,19 @@ public record RoutePath(
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
     /**
-     * Reads a path whose type says that it is literal. Without a guard, it stays literal even if it looks like a pattern. With a guard, a pattern
-     * taken literally would protect nothing, so it is refused.
+     * Reads a path of the type Exact or Prefix. It is taken literally even if it looks like a pattern, unless it is
+     * {@code guarded} by a rule that restricts access. Such a pattern is refused, because as a literal path it would
+     * protect nothing.
      */
     public static RoutePath ofLiteral(String written, boolean exact, boolean guarded) {
         String path = exact ? written : PathPatterns.withoutFinalStar(written);
         return guarded && PathPatterns.isPattern(path) ? ofPattern(written, true) : new RoutePath(path, exact, null);
     }
 
-    /** Reads a path that another controller might interpret as a regular expression. */
+    /**
+     * Reads an Ingress path that is neither Exact nor Prefix, which another controller might interpret as a regular
+     * expression. A pattern is refused, and any other path is a prefix.
+     */
     public static RoutePath ofUntyped(String written, boolean guarded) {
         String path = PathPatterns.withoutFinalStar(written);
         return PathPatterns.isPattern(path) || GROUP.matcher(path).find()

@@ -84,7 +84,7 @@ public record RouteRules(
     public static final int MAX_ITEMS = 64;
     public static final int MAX_TIMEOUT_SECONDS = 604_800;
     public static final int MAX_AMPLIFICATION = 100;
-    /** Key of {@link #pages}. */
+    /** The key in {@link #pages} of the page that is shown during maintenance. */
     public static final String MAINTENANCE = "maintenance";
 
     public static final RouteRules NONE = new RouteRules(
@@ -157,7 +157,10 @@ public record RouteRules(
                 publicAccess);
     }
 
-    /** Whether a route with these rules takes on the guards of other routes to its backend. A redirect never reaches the backend. */
+    /**
+     * Whether a route with these rules inherits the access restrictions (guards) of other routes to the same backend. A
+     * redirect does not, because it never reaches the backend.
+     */
     public boolean inheritsGuards() {
         return !restrictsAccess() && redirect == null && !Boolean.TRUE.equals(publicAccess);
     }

@@ -86,8 +86,8 @@ public final class RulesJson {
     }
 
     /**
-     * Combines the rules of a whole route with those of one branch. Header rules and pages are merged name by name. For any other rule, {@code own}
-     * replaces {@code common}.
+     * Merges the rules of a whole Ingress ({@code common}) with those of one of its paths ({@code own}). Header rules
+     * and pages are merged name by name. For any other rule, {@code own} replaces {@code common}.
      */
     public static RouteRules over(RouteRules common, RouteRules own) {
         ObjectNode merged = tree(common).setAll(tree(own));

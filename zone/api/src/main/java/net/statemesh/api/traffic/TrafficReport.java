@@ -22,7 +22,7 @@ import java.util.Optional;
 public record TrafficReport(long number, Map<String, Double> requestsPerSecond, boolean partial) {
     /** The report interval. A request for an idle application triggers an earlier report. */
     public static final Duration PERIOD = Duration.ofSeconds(5);
-    /** Per report. */
+    /** The limit on the applications in one report. */
     public static final int MAX_APPLICATIONS = 2000;
 
     private static final ObjectMapper JSON = new ObjectMapper();

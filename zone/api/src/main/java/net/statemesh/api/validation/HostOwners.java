@@ -4,7 +4,7 @@ package net.statemesh.api.validation;
 import java.util.Optional;
 import net.statemesh.api.application.Entrypoint;
 
-/** Looks up the current holder of a host or path. */
+/** Looks up which project or application already uses a host name or path. */
 @FunctionalInterface
 public interface HostOwners {
     /** Reports no holders, for clients that cannot see other projects. */

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class ResourceValidation {
     /** The most CPUs that a Linux kernel supports. */
     private static final long MAX_CPU_MILLIS = 8192_000;
-    /** With less, the runtime is killed before the container's process starts. Docker has the same minimum. */
+    /**
+     * With a lower limit, the container runtime runs out of memory before the container's process starts. Docker has
+     * the same minimum.
+     */
     private static final long MIN_MEMORY_LIMIT_BYTES = 6 << 20;
     /** One page, the smallest unit of allocation. */
     private static final long MIN_MEMORY_REQUEST_BYTES = 4 << 10;

@@ -11,7 +11,7 @@ import net.statemesh.cron.Cron;
 
 /** Validates the schedules of an application. */
 record ScheduleValidation(Violations violations) {
-    /** Runs are named after their minute, so two cannot share one. */
+    /** A scheduled run is named after the minute in which it is due, so runs must be at least a minute apart. */
     private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
 
     void check(List<Schedule> schedules) {

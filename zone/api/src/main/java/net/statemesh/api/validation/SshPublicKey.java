@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks a line of {@code authorized_keys}. A key that was cut off while it was copied would lock the owner out of a new machine. */
+/** Validates a line of {@code authorized_keys}. A truncated key would lock the owner out of a new virtual machine. */
 public final class SshPublicKey {
     public static final String ACCEPTED = "a complete OpenSSH public key, such as the line in ~/.ssh/id_ed25519.pub";
 
@@ -18,7 +18,7 @@ public final class SshPublicKey {
     /** What a text holds instead of a public key. It quotes nothing, because the text may be secret. */
     public record Mistake(String found, String remedy) {}
 
-    /** Describes a line or a whole file that is not valid. */
+    /** Diagnoses an invalid key. The text may be one line or a whole file. */
     public static Mistake mistakeIn(String text) {
         if (text.contains("PuTTY-User-Key-File")) {
             return new Mistake("a private key of PuTTY", "keep it secret, and use 'Save public key' in PuTTYgen");

@@ -14,7 +14,10 @@ import net.statemesh.api.vm.VmSpec;
 
 /** Validates a virtual machine. Its entrypoints and policies are validated as those of its Application. */
 public final class VmValidation {
-    /** Leaves space in a volume's name for the disk's name and the suffix of a restore. */
+    /**
+     * A volume's name includes the machine's name, and needs space for the disk's name and for the suffix that a
+     * restore adds.
+     */
     private static final int MAX_NAME_LENGTH = 36;
 
     private static final Pattern CHECKSUM = Pattern.compile("sha256:\\p{XDigit}{64}|sha512:\\p{XDigit}{128}");

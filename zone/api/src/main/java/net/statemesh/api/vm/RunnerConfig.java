@@ -8,7 +8,8 @@ import net.statemesh.api.application.PortSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the master tells the runner. Any change of its JSON form replaces the pod, so a new field must be omitted while it has its default.
+ * The configuration that the master writes for the runner, the process that drives QEMU in a virtual machine's pod. Any
+ * change of its JSON form replaces the pod, so a new field must be omitted while it has its default.
  *
  * @param disks the names of the disks, starting with the root disk
  * @param importOnly whether the runner only fills the root disk, and does not start the guest

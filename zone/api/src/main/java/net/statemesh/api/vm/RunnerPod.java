@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.vm;
 
-/** The paths, the port and the exit codes of a virtual machine's container. */
+/**
+ * The paths, port and exit codes of the container that runs a virtual machine (the guest). A live migration moves the
+ * running guest from a source pod to a target pod.
+ */
 public final class RunnerPod {
     public static final String CONTAINER = "vm";
     public static final String BUSYBOX = "/bin/busybox";
@@ -12,22 +15,24 @@ public final class RunnerPod {
 
     public static final String USER_DATA = "/etc/vm/user-data";
 
-    /** Has a file for each disk with its size in bytes. The files change while the guest runs. */
+    /** A directory with one file per disk, which holds its size in bytes. The files change while the guest runs. */
     public static final String SIZES = "/etc/vm/sizes";
 
-    /** Has a volume mount for each disk. */
+    /** The directory below which each disk's volume is mounted. */
     public static final String DISKS = "/disks";
 
-    /** The name of the disk in its volume. */
+    /** The name of the disk file in its volume. */
     public static final String DISK_FILE = "disk.img";
 
-    /** Survives a restart of the container, but not of the pod. */
+    /** A temporary directory that survives a restart of the container, and is deleted with the pod. */
     public static final String SCRATCH = "/scratch";
 
     /** The image file, between its download and its import. */
     public static final String IMAGE = SCRATCH + "/image";
 
-    /** A Unix socket that sends the scrollback and then connects to the serial port. */
+    /**
+     * A Unix socket that sends the scrollback (the guest's recent serial output) and then connects to the serial port.
+     */
     public static final String CONSOLE = SCRATCH + "/console";
 
     /** A Unix socket that sends the scrollback and closes. */
@@ -36,7 +41,10 @@ public final class RunnerPod {
     /** The scrollback of the guest's previous run, if it was kept. */
     public static final String PREVIOUS_SCROLLBACK = SCRATCH + "/previous-scrollback";
 
-    /** Has {@link #CERTIFICATE} and {@link #KEY} while the guest is to leave this pod, and is empty otherwise. */
+    /**
+     * The directory with the TLS {@link #CERTIFICATE} and {@link #KEY} of a live migration from this pod. It is empty
+     * at other times.
+     */
     public static final String OUTGOING_IDENTITY = "/etc/vm/outgoing";
 
     /** In the target pod of a live migration, has the same files as {@link #OUTGOING_IDENTITY} in the source pod. */
@@ -54,7 +62,7 @@ public final class RunnerPod {
      */
     public static final int READY_PORT = 65_022;
 
-    /** How long the guest has to react to its power button. */
+    /** How long the guest has to shut down after its virtual power button is pressed. */
     public static final int SHUTDOWN_SECONDS = 120;
 
     /** The exit code after the guest has powered itself off. */
@@ -72,7 +80,10 @@ public final class RunnerPod {
     /** The exit code of a source pod whose disks have moved to the target. */
     public static final int EXIT_MIGRATED = 68;
 
-    /** Like {@link #EXIT_REJECTED}, if no volume holds a disk. A pod that has exited with it never creates one. */
+    /**
+     * Replaces {@link #EXIT_REJECTED} if no volume contains a disk file yet. A pod that has exited with this code never
+     * creates one later.
+     */
     public static final int EXIT_REJECTED_EMPTY = 69;
 
     private RunnerPod() {}

@@ -33,7 +33,7 @@ public record VmDisk(
         @JsonPropertyDescription("StorageClass of a new volume. Defaults to the zone's default class.")
         @Nullable
         String storageClass) {
-    /** The length of a virtio serial number. */
+    /** The disk's name is its virtio serial number, which has at most this length. */
     public static final int MAX_NAME_LENGTH = 20;
 
     public static final String MIN_SIZE = "64Mi";

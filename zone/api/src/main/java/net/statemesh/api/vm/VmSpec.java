@@ -101,7 +101,9 @@ public record VmSpec(
         stopped = Absent.or(stopped, false);
     }
 
-    /** Returns each port that is forwarded to the guest once, in an order that does not depend on where the spec names it. */
+    /**
+     * Returns the distinct ports that are forwarded to the guest, sorted so that the order in the spec does not matter.
+     */
     public List<PortSpec> forwardedPorts() {
         return Stream.of(
                         Stream.of(PortSpec.tcp(SSH_PORT)),

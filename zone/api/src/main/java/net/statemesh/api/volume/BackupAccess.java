@@ -28,7 +28,10 @@ public record BackupAccess(
     /** Holds the credentials of running restores, so that a restore never replaces those of the backups. */
     public static final String RESTORE_SECRET = "statemesh-restores";
 
-    /** The groups are the endpoint, the host, the bucket, and the folder with its leading slash. */
+    /**
+     * Matches the URL of a backup folder. The capturing groups are the endpoint, the host, the bucket, and the folder
+     * with its leading slash.
+     */
     public static final Pattern URL =
             Pattern.compile("(https?://([\\w.-]+|\\[[\\p{XDigit}:]+])(?::\\d{1,5})?)/([\\w.-]+)((?:/[\\w.-]+)*)");
 
@@ -37,7 +40,7 @@ public record BackupAccess(
         caBundle = Objects.requireNonNullElse(caBundle, "");
     }
 
-    /** A permanent access key, the public CAs and path-style requests. */
+    /** Creates settings with a permanent access key, the public CAs and path-style requests. */
     public BackupAccess(String region, String accessKey, String secretKey, String passphrase) {
         this(region, accessKey, secretKey, passphrase, "", "", false);
     }

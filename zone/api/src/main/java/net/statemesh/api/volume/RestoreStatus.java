@@ -36,7 +36,7 @@ public record RestoreStatus(
         List<Missing> missing) {
     public static final int MAX_LISTED = 100;
 
-    /** Repeated throughout each range that could not be restored, so that a search finds the affected files. */
+    /** The text that fills each range that could not be restored, so that a search finds the affected files. */
     public static final String LOST_DATA = "STATEMESH-LOST-DATA";
 
     /** A range of the volume, and the object in the backup folder that held it. */

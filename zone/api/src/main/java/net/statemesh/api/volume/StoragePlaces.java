@@ -8,10 +8,10 @@ public final class StoragePlaces {
     public static final int STATUS_PORT = 10_272;
     public static final int CONTROLLER_PORT = 10_273;
 
-    /** The data directory on each node of a cluster. */
+    /** The directory on each node in which a storage service pod keeps its data. */
     public static final String DATA_FOLDER = "/var/lib/statemesh-storage";
 
-    /** The in-memory runtime directory. */
+    /** The directory for the storage service's sockets, which is in memory. */
     public static final String RUN_FOLDER = "/run/statemesh-volumes";
 
     private StoragePlaces() {}

@@ -5,18 +5,27 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.time.Duration;
 import net.statemesh.api.ApiGroup;
 
-/** The volume names and constants that the master, agent, CLI and volume controller share. */
+/**
+ * The volume names and constants that the master, agent, CLI and volume controller share. A claim is a
+ * PersistentVolumeClaim, and a storage service is the process that keeps volume replicas on a node.
+ */
 public final class VolumeNames {
-    /** Provisioner and CSI driver. */
+    /** The name of the CSI driver, and of the provisioner in StorageClasses. */
     public static final String DRIVER = "block." + ApiGroup.GROUP;
 
-    /** Holds a Secret with the key of each volume. */
+    /** The namespace that holds a Secret with the encryption key of each volume. */
     public static final String KEY_NAMESPACE = "statemesh-volumes";
 
-    /** On a cluster: the name of the storage service pods and their service account. */
+    /**
+     * The name of the storage services' DaemonSet and service account, when the zone is installed on an existing
+     * Kubernetes cluster.
+     */
     public static final String SERVICES = "statemesh-storage";
 
-    /** On a cluster: the name of the controller's pod, service account and Lease. */
+    /**
+     * The name of the volume controller's leader election Lease. When the zone is installed on an existing Kubernetes
+     * cluster, it also names the controller's Deployment and service account.
+     */
     public static final String CONTROLLER = KEY_NAMESPACE;
 
     /** The ConfigMap in {@link #KEY_NAMESPACE} through which storage services find each other. */
@@ -25,10 +34,14 @@ public final class VolumeNames {
     /** The signer name in the storage services' certificate requests. */
     public static final String SIGNER = ApiGroup.GROUP + "/storage";
 
-    /** The organisation in the controller's certificate. */
+    /** The organization (O) in the volume controller's certificate, which is its RBAC group. */
     public static final String CONTROLLER_GROUP = "statemesh:volumes";
 
-    /** Annotation of a new claim: {@code VOLUME#SNAPSHOT}, or {@code URL#BACKUP}; the newest verified backup for {@code URL#}. */
+    /**
+     * Annotation of a new claim: the data to fill its volume with. {@code VOLUME#SNAPSHOT} names a snapshot by its
+     * volume's ID, and {@code URL#BACKUP} names a backup in an S3 folder. If {@code BACKUP} is empty, the newest
+     * verified backup is used.
+     */
     public static final String SOURCE = ApiGroup.GROUP + "/source";
 
     /** Annotation of a new claim whose source is a folder with backups of several volumes: the name or id of the volume to restore. */
@@ -38,15 +51,18 @@ public final class VolumeNames {
     public static final String COPIES_ON = ApiGroup.GROUP + "/copies-on";
 
     /**
-     * Annotation of a claim: {@code REQUEST=SIZE} overrides an oversized request that Kubernetes does not allow to be
-     * lowered.
+     * Annotation of a claim: {@code REQUEST=SIZE} makes the volume controller use the smaller {@code SIZE} while the
+     * claim requests {@code REQUEST}. It corrects an oversized request, which Kubernetes does not allow to be lowered.
      */
     public static final String SIZE_INSTEAD = ApiGroup.GROUP + "/size-instead";
 
-    /** Annotation of a claim that is a virtual machine's disk. The target of a live migration may start before it has such a volume. */
+    /**
+     * Annotation of a claim that is a virtual machine's disk. It lets the target pod of a live migration start on a
+     * second node while the source pod still uses the volume. Only one node writes at a time.
+     */
     public static final String MIGRATABLE = ApiGroup.GROUP + "/migratable";
 
-    /** Annotation of an unbound claim: the reason. */
+    /** Annotation of an unbound claim: a message that explains why it is not bound yet. */
     public static final String WAITS_FOR = ApiGroup.GROUP + "/waits-for";
 
     /** Annotation that marks the default StorageClass. */

@@ -28,7 +28,7 @@ public record VolumeSpec(
         @JsonPropertyDescription(
                 "If true, the data is destroyed as soon as the claim is deleted, instead of after 7 days.")
         Boolean purge) {
-    /** A running backup takes one more snapshot. */
+    /** The limit on a user's snapshots. One more is reserved for a running backup. */
     public static final int MAX_SNAPSHOTS = 99;
 
     public VolumeSpec {

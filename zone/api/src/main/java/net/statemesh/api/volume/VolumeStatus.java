@@ -76,7 +76,7 @@ public record VolumeStatus(
         /** The volume is usable, with fewer replicas than desired. */
         @JsonProperty("Degraded")
         DEGRADED,
-        /** Reads and writes block. */
+        /** Reads and writes wait until the volume is available again. */
         @JsonProperty("Unavailable")
         UNAVAILABLE,
         @JsonProperty("Deleted")
@@ -118,7 +118,7 @@ public record VolumeStatus(
             warning = Objects.requireNonNullElse(warning, "");
         }
 
-        /** Without a warning. */
+        /** Creates a result without a warning. */
         public Backup(
                 String url,
                 String nonce,
@@ -134,7 +134,7 @@ public record VolumeStatus(
     /** The progress of a running backup. The stage is {@code uploading}, {@code verifying} or {@code pruning}. */
     public record BackupProgress(String stage, long doneBytes, long totalBytes) {}
 
-    /** Without a running backup or a restore. */
+    /** Creates a status without a running backup or a restore. */
     public VolumeStatus(
             String claim,
             Phase phase,
@@ -180,7 +180,10 @@ public record VolumeStatus(
         return "it cannot take the snapshot '" + snapshot + "': ";
     }
 
-    /** The status of a volume that is not in the catalog. */
+    /**
+     * Returns the status of a volume that is not in the catalog, the storage services' replicated record of all
+     * volumes.
+     */
     public static VolumeStatus pending(String claim, String message, String source, String deletedAt) {
         return new VolumeStatus(
                 claim,
