@@ -91,7 +91,9 @@ public final class IngressController implements AutoCloseable {
     }
 
     private void changed(Application application, Set<String> hosts) {
-        // Ingresses on other hosts inherit these guards and report that in Events.
+        // A guard is a rule that restricts access, such as a password. Routers also apply an entrypoint's guard to the
+        // project's Ingress paths that have the same backend, on any host, and the Events of those Ingresses report it.
+        // A changed guard therefore requeues every Ingress in the namespace.
         List<Entrypoint> guarded = hosts.isEmpty() || application.getSpec() == null
                 ? List.of()
                 : application.getSpec().entrypoints().stream()

@@ -45,7 +45,10 @@ final class PlanWriter {
         this.events = events;
     }
 
-    /** Returns whether the cache shows all writes for this workload. Planning earlier would repeat them. */
+    /**
+     * Returns whether the cache shows this workload's creations, updates and deletions. Planning earlier would repeat
+     * them. A {@link Write.Resize} is not tracked, so the cache may still show the old replica count.
+     */
     boolean isShown(ObjectKey key) {
         return unseen.computeIfPresent(
                         key, (_, writes) -> writes.stream().allMatch(BooleanSupplier::getAsBoolean) ? null : writes)
@@ -53,7 +56,11 @@ final class PlanWriter {
     }
 
     /**
-     * Executes the writes until the API server rejects a creation. Returns its message, or an empty string on success.
+     * Executes the writes in order, and stops at the first one that fails.
+     *
+     * @return the API server's message if it rejected a creation, or an empty string if all writes succeeded
+     * @throws KubernetesClientException if a creation fails with 409, with 429 or without a Status from the API
+     *     server, or if any other write fails
      */
     String perform(ObjectKey key, HasMetadata workload, List<Write> writes) {
         Set<Note> toldBefore = Objects.requireNonNullElse(told.remove(key), Set.of());
