@@ -41,7 +41,10 @@ public record Attributes(
         return new Attributes(verb, "", "", "", "", "", "", path);
     }
 
-    /** Returns a copy narrowed to one object name or node. An empty argument does not narrow. */
+    /**
+     * Returns a copy in which {@code name} and {@code selectedNode} are both replaced. An empty argument clears its
+     * field, which means that the request is not limited to one object or one node.
+     */
     public Attributes selecting(String objectName, String nodeName) {
         return new Attributes(verb, group, version, resource, subresource, namespace, objectName, path, nodeName);
     }

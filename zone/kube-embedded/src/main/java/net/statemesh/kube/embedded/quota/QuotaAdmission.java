@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Enforces ResourceQuotas. It counts the stored objects, because a quota's status may be stale or client-written. */
 public final class QuotaAdmission implements Admission.WriteStep {
 
-    /** A subset of the enforced quota names. @deprecated all names that Kubernetes knows are enforced */
+    /**
+     * The quota names for pod counts, CPU and memory. This class does not use the set.
+     *
+     * @deprecated the set is incomplete, because this class also enforces the other quota names of Kubernetes
+     */
     @Deprecated(forRemoval = false)
     public static final Set<String> ENFORCED = Set.of(
             "pods", "count/pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
