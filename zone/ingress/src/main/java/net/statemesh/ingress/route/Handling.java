@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * An entrypoint's settings beyond plain HTTP forwarding.
  *
  * @param canary the names of the replicas that together get {@code canaryPercent} of the requests
+ * @param branching the route's conditions on method, headers and query, its weighted backends and its timeout, as
+ *     Gateway API routes define them; null if it has none
  * @param refused set if the configuration cannot be applied, so that requests get an error
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
