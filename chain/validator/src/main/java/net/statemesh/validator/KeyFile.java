@@ -4,7 +4,11 @@ package net.statemesh.validator;
 import java.nio.file.Path;
 import net.statemesh.evm.crypto.SigningKey;
 
-/** Reads key files. @deprecated use {@link net.statemesh.client.KeyFile} */
+/**
+ * Reads key files.
+ *
+ * @deprecated use {@link net.statemesh.client.KeyFile}
+ */
 @Deprecated
 public final class KeyFile {
     private KeyFile() {}

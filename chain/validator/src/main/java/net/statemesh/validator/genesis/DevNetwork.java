@@ -22,8 +22,9 @@ public final class DevNetwork {
             new ChainRules(60_000, 20_000_000_000L, 100_000_000, 4_000, 100_000_000, GWEI, coins(1));
 
     /**
-     * Slots last 5 s and proofs take milliseconds, because three towers share a machine with a whole zone. A proof
-     * earns 0.01 MESH.
+     * The rules for Time Towers, the sequences of proofs with which nodes show their uptime. A tower can add one proof
+     * in each 5-second slot, and earns at most 0.01 MESH for it. A proof takes only milliseconds to compute, because in
+     * a local zone three towers share one machine with all other components.
      */
     private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(
             512,
@@ -46,7 +47,10 @@ public final class DevNetwork {
         return of(name, startSeconds, validators, accounts, List.of());
     }
 
-    /** Also gives each tower operator ten MESH. */
+    /**
+     * Describes a network like {@link #of(String, long, List, List)}, and also funds the operators of Time Towers. Each
+     * operator that is not among {@code accounts} gets ten MESH, which covers a tower's bond of one MESH.
+     */
     public static NetworkDescription of(
             String name, long startSeconds, List<Address> validators, List<Address> accounts, List<Address> operators) {
         Map<Address, Word> balances = new HashMap<>();
