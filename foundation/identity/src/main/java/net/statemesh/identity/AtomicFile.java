@@ -5,7 +5,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
-/** Remains for compatibility with earlier versions. @deprecated use {@link net.statemesh.machine.AtomicFile} */
+/**
+ * Remains for compatibility with earlier versions.
+ *
+ * @deprecated use {@link net.statemesh.machine.AtomicFile}
+ */
 @Deprecated(forRemoval = false)
 public final class AtomicFile {
     public static final Set<PosixFilePermission> OWNER_ONLY = net.statemesh.machine.AtomicFile.OWNER_ONLY;
