@@ -20,7 +20,11 @@ sealed interface Device permits FuseDevice, RelayedDevice, UblkDevice {
     /** Serves a device that the previous process created. The volume need not be ready. */
     AutoCloseable resume(AttachedVolume volume) throws IOException, InterruptedException;
 
-    /** Exposes the first {@code sizeBytes} as a block device, which lasts while it is in use. */
+    /**
+     * Calls {@code use} with the path of a block device that exposes the volume's first {@code sizeBytes}. The path may
+     * be a temporary loop device. The kernel removes that device after the call or, if {@code use} has mounted it,
+     * after it is unmounted.
+     */
     void hold(long sizeBytes, Use use) throws IOException, InterruptedException;
 
     boolean isConnected() throws IOException;
