@@ -53,7 +53,13 @@ final class ClientLink implements DeployListener, AutoCloseable {
         }
     }
 
-    /** Handles all further frames in the background, and runs {@code onLoss} if the client disconnects. */
+    /**
+     * Starts two background threads. One accepts connections to {@link #proxy()}, and the other receives the client's
+     * registry data and tokens. Call it after the order and any source have been received.
+     *
+     * @param onLoss runs on the receiving thread if the channel fails or closes, or if the client sends an
+     *     unexpected frame
+     */
     void follow(Runnable onLoss) {
         Thread.ofPlatform().daemon().name("registry-proxy").start(this::acceptConnections);
         Thread.ofPlatform().daemon().name("client").start(() -> {
@@ -77,7 +83,13 @@ final class ClientLink implements DeployListener, AutoCloseable {
         return new InetSocketAddress(proxy.getInetAddress(), proxy.getLocalPort());
     }
 
-    /** Empty if the client denies the scope. */
+    /**
+     * Asks the client for a registry token with this scope, and waits for the response. {@link #follow} must have been
+     * called.
+     *
+     * @return the token, or an empty string if the client denies the scope, {@link #TOKEN_TIMEOUT} passes, or the
+     *     thread is interrupted
+     */
     synchronized String token(String scope) {
         channel.trySend(Frame.text(Frame.Type.TOKEN, scope));
         try {
