@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=sh
-# Sourced: removes what a node has stored, and never what is mounted into it.
+# Functions that delete a node's data, but never the contents of a file system that is mounted below it. stop-node sources this file, and
+# the Debian maintainer scripts contain a copy.
 
-# usage: mounts_below FOLDER   innermost first, and not the folder itself, which may be a disk of its own
+# usage: mounts_below FOLDER
+# Prints the mount points below FOLDER, innermost first. FOLDER itself is omitted, because it may be a separate disk.
 mounts_below() {
   findmnt --list --noheadings --output TARGET | awk -v folder="$(realpath -m "$1")/" 'index($0, folder) == 1' | LC_ALL=C sort -r
 }
 
-# usage: remove_folder FOLDER   A volume that is still mounted holds somebody's data, and rm's --one-file-system does not see a bind mount.
+# usage: remove_folder FOLDER
+# Deletes FOLDER, or only its contents if it is a symbolic link or a mount point. Fails if anything is mounted below it, because a mounted
+# volume holds a customer's data. rm --one-file-system is not enough, because it does not detect bind mounts.
 remove_folder() {
   [ -d "$1" ] || return 0
   mounted=$(mounts_below "$1" | head -n 1)
@@ -23,10 +27,11 @@ generated_units() {
   grep -ls '^# StateMesh replaces this file' /etc/systemd/system/statemesh-*.service | sed 's|.*/||'
 }
 
-# Where `node join` has not set it up, a kubelet's folders are somebody else's.
+# Succeeds if `node join` has set up Kubernetes on this machine. Otherwise, any kubelet folders belong to another installation.
 has_kubernetes() { [ -d /etc/statemesh/kubernetes ] || [ -d /etc/statemesh/node ]; }
 
-# k3s's /etc/rancher/node/password stays: with another one its server would not let this machine come back under its name.
+# Deletes the node's Kubernetes data and configuration. /etc/rancher/node/password is kept, because a k3s server rejects a machine that
+# rejoins under the same name with a different password.
 forget_kubernetes() {
   has_kubernetes || return 0
   [ ! -e /etc/statemesh/kubernetes/k3s.yaml ] || remove_folder /var/lib/rancher/k3s/agent || return
