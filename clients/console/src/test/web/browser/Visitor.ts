@@ -65,8 +65,13 @@ export class Visitor {
   }
 
   static async administrator(): Promise<Visitor> {
+    return Visitor.withLink(JSON.parse(await statemesh("console", "-o", "json")).url);
+  }
+
+  /** Signs in with a link of `statemesh console`. */
+  static async withLink(url: string): Promise<Visitor> {
     const visitor = await Visitor.open();
-    await visitor.page.goto(JSON.parse(await statemesh("console", "-o", "json")).url);
+    await visitor.page.goto(url);
     await visitor.link("Projects").waitFor();
     return visitor;
   }

@@ -62,7 +62,8 @@ public final class ChainClient {
         return poll(() -> call("eth_getTransactionReceipt", hash), receipt -> !receipt.isNull(), RECEIPT_TIMEOUT)
                 .orElseThrow(() -> new StateMeshException(
                         ChainClientErrors.NOT_IN_TIME,
-                        "The transaction was not included in a block within " + RECEIPT_TIMEOUT.toSeconds() + " seconds.",
+                        "The transaction was not included in a block within " + RECEIPT_TIMEOUT.toSeconds()
+                                + " seconds.",
                         List.of(hash),
                         List.of("statemesh chain tx " + hash, "statemesh chain status")));
     }

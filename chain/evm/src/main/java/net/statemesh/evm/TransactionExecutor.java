@@ -126,8 +126,8 @@ public final class TransactionExecutor {
         if (transaction.maxFeePerGas().compareTo(base) < 0) {
             throw rejected(
                     Rejection.MAX_FEE_BELOW_BASE_FEE,
-                    "the max fee is " + transaction.maxFeePerGas().toBigInteger() + " wei per gas; the block's base fee is "
-                            + base.toBigInteger());
+                    "the max fee is " + transaction.maxFeePerGas().toBigInteger()
+                            + " wei per gas; the block's base fee is " + base.toBigInteger());
         }
         Word maxTip = transaction.maxFeePerGas().minus(base);
         Word tip = transaction.maxPriorityFeePerGas();
@@ -154,12 +154,13 @@ public final class TransactionExecutor {
         if (order != 0) {
             throw rejected(
                     order < 0 ? Rejection.NONCE_TOO_LOW : Rejection.NONCE_TOO_HIGH,
-                    "the nonce is " + Long.toUnsignedString(transaction.nonce()) + "; the next nonce of " + sender.address()
-                            + " is " + Long.toUnsignedString(sender.nonce()));
+                    "the nonce is " + Long.toUnsignedString(transaction.nonce()) + "; the next nonce of "
+                            + sender.address() + " is " + Long.toUnsignedString(sender.nonce()));
         }
         if (isContract(sender)) {
             throw rejected(
-                    Rejection.SENDER_HAS_CODE, sender.address() + " is a contract and cannot send transactions (EIP-3607)");
+                    Rejection.SENDER_HAS_CODE,
+                    sender.address() + " is a contract and cannot send transactions (EIP-3607)");
         }
     }
 

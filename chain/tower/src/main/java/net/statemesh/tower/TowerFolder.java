@@ -64,7 +64,9 @@ final class TowerFolder implements AutoCloseable {
         }
         byte[] header = read(0, FORMAT.length);
         if (!Arrays.equals(header, FORMAT)) {
-            if (ANY_FORMAT.matcher(new String(header, StandardCharsets.US_ASCII)).matches()) {
+            if (ANY_FORMAT
+                    .matcher(new String(header, StandardCharsets.US_ASCII))
+                    .matches()) {
                 throw new IOException("its proofs were written by a later version of StateMesh");
             }
             write(0, FORMAT);

@@ -13,6 +13,7 @@ import java.util.Arrays;
 public final class Statement {
     /** This many squarings take months on one core. */
     public static final long MAX_SQUARINGS = 1L << 40;
+
     public static final int MAX_KEY_BYTES = 255;
 
     private static final byte[] DIGEST_TAG =

@@ -23,7 +23,8 @@ public record AlternativeNames(List<String> dnsNames, List<InetAddress> addresse
         for (String name : dnsNames) {
             if (!DnsNames.isName(name.startsWith(WILDCARD) ? name.substring(WILDCARD.length()) : name)) {
                 throw new IllegalArgumentException(
-                        "a certificate's DNS name must be in lower case, optionally with the prefix *.: '" + name + "'");
+                        "a certificate's DNS name must be in lower case, optionally with the prefix *.: '" + name
+                                + "'");
             }
         }
     }

@@ -94,7 +94,8 @@ public final class SystemProgram {
      * Polls for output, because a blocking read would also wait for children that inherited the pipe.
      * {@link Process#onExit} would need the common pool, whose only worker may be waiting for this call.
      */
-    private boolean awaitEnd(Process process, OutputTail output, OutputTail errors) throws IOException, InterruptedException {
+    private boolean awaitEnd(Process process, OutputTail output, OutputTail errors)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         long pauseMillis = 0;
         while (!process.waitFor(pauseMillis, TimeUnit.MILLISECONDS)) {

@@ -56,7 +56,8 @@ final class RuntimeWatch implements AutoCloseable {
             }
             unavailable = true;
         }
-        boolean signalled = eventSignal.tryAcquire(RELIST_BACKOFF.after(listings).toMillis(), TimeUnit.MILLISECONDS);
+        boolean signalled =
+                eventSignal.tryAcquire(RELIST_BACKOFF.after(listings).toMillis(), TimeUnit.MILLISECONDS);
         listings = signalled ? 1 : listings + 1;
         return Duration.ZERO;
     }

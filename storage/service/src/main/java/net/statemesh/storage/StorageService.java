@@ -100,8 +100,9 @@ public final class StorageService implements AutoCloseable, MeterBinder {
                     Libc::bootMillis));
             transport.listen(
                     config.address(),
-                    (line, peer, topic) ->
-                            topic.equals(CatalogClient.TOPIC) ? voter.open(line, peer) : replicaReceiver(line, peer, topic));
+                    (line, peer, topic) -> topic.equals(CatalogClient.TOPIC)
+                            ? voter.open(line, peer)
+                            : replicaReceiver(line, peer, topic));
             heads = parts.keep(new Heads(new Neighbourhood(
                     config.node(),
                     transport,

@@ -106,7 +106,8 @@ public final class VolumeController implements AutoCloseable {
                 clock,
                 membership);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
-        parts.keep(Daemon.start("volumes", Set.of(IOException.class, KubernetesClientException.class), this::reconcileAll));
+        parts.keep(Daemon.start(
+                "volumes", Set.of(IOException.class, KubernetesClientException.class), this::reconcileAll));
     }
 
     private Duration reconcileAll() throws IOException, InterruptedException {

@@ -5,9 +5,11 @@ package net.statemesh.api;
 public final class FieldManagers {
     /** The launcher, when it installs a zone. */
     public static final String INSTALL = "statemesh-install";
+
     public static final String MASTER = "statemesh-master";
     /** Node agents. */
     public static final String NODE = "statemesh-node";
+
     public static final String CLI = "statemesh-cli";
 
     private FieldManagers() {}

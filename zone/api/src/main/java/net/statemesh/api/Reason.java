@@ -104,6 +104,7 @@ public final class Reason {
     public static final String PREEMPTED = "Preempted";
     /** Replicas that must be scheduled together (a gang) could not be scheduled within their timeout. */
     public static final String GANG_TIMED_OUT = "GangTimedOut";
+
     public static final String NODE_DRAINED = "NodeDrained";
 
     /** The pod stays on a draining node until its disruption budget allows eviction. */

@@ -41,6 +41,7 @@ public record PublicZone(
         Function<String, List<String>> subdomainProofs) {
     /** Limits how long clients keep using a dead router. */
     private static final long TTL_SECONDS = 30;
+
     private static final long LONG_TTL_SECONDS = 3600;
     /** Can be long: under the wildcard, only a record type can be missing. */
     private static final long NEGATIVE_TTL_SECONDS = 300;

@@ -18,6 +18,7 @@ record RouterEnvironment(
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
     static RouterEnvironment real() {
-        return new RouterEnvironment(Clock.systemUTC(), new SecureRandom(), true, true, STARTUP_TIMEOUT, Natives.found());
+        return new RouterEnvironment(
+                Clock.systemUTC(), new SecureRandom(), true, true, STARTUP_TIMEOUT, Natives.found());
     }
 }

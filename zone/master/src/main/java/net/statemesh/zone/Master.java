@@ -112,7 +112,9 @@ public final class Master implements AutoCloseable {
                     Thread.sleep(pause);
                 }
             } catch (InterruptedException e) {
-                LOG.info("master={} was interrupted: it is closing, or the zone's node selector changed", config.candidate());
+                LOG.info(
+                        "master={} was interrupted: it is closing, or the zone's node selector changed",
+                        config.candidate());
             }
         }
         ready.completeExceptionally(new CancellationException("closed"));

@@ -39,7 +39,8 @@ public final class SenderChecks {
             throw rejected(Rejection.INVALID_SIGNATURE, "s is in the upper half of the curve's order");
         }
         return recovery.recover(transaction.signingHash(), transaction.yParity(), transaction.r(), transaction.s())
-                .orElseThrow(() -> rejected(Rejection.INVALID_SIGNATURE, "no public key can be recovered from the signature"));
+                .orElseThrow(() ->
+                        rejected(Rejection.INVALID_SIGNATURE, "no public key can be recovered from the signature"));
     }
 
     /** Returns the account that signed an authorization, or nothing if the authorization cannot be valid on this chain. */

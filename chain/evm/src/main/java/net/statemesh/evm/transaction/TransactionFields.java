@@ -88,7 +88,8 @@ final class TransactionFields {
         for (RlpItem entry : sequence(items.get(index), "access list")) {
             List<RlpItem> fields = sequence(entry, "access list entry");
             if (fields.size() != ENTRY_FIELDS) {
-                throw TransactionReader.malformed("an access list entry has " + fields.size() + " fields; it must have 2");
+                throw TransactionReader.malformed(
+                        "an access list entry has " + fields.size() + " fields; it must have 2");
             }
             Address address = address(text(fields.get(0), "access list address"), "access list address");
             entries.add(new AccessListEntry(address, words(fields.get(1), "access list slot")));

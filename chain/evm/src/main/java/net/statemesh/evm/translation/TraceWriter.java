@@ -245,7 +245,9 @@ final class TraceWriter {
         Limb[] target = stack.pop();
         Limb low = target[0];
         if (WordArithmetic.isSmall(target) && low.isConstant()) {
-            return program.isJumpDestination(low.value()) ? continueWith((int) low.value() + 1) : leave(Handover.INVALID_JUMP);
+            return program.isJumpDestination(low.value())
+                    ? continueWith((int) low.value() + 1)
+                    : leave(Handover.INVALID_JUMP);
         }
         instructions.findTarget(target);
         out.setNext();

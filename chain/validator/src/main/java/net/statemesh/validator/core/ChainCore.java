@@ -198,8 +198,7 @@ public final class ChainCore {
                 if (emission != null) {
                     emission.sync().received(peer, part);
                 }
-                bulkSync
-                        .goOn(peer, part, peers.get(peer), consensus.epoch(), consensus.known())
+                bulkSync.goOn(peer, part, peers.get(peer), consensus.epoch(), consensus.known())
                         .ifPresent(next -> outbox.send(next.getKey(), next.getValue()));
             }
             case Message.Transactions transactions ->
@@ -300,8 +299,7 @@ public final class ChainCore {
         fetcher.questions(connected, clock.uptimeMillis())
                 .forEach((peer, ids) ->
                         outbox.send(peer, new Message.Wanted(ids.subList(0, Math.min(MAX_IDS, ids.size())))));
-        bulkSync
-                .next(
+        bulkSync.next(
                         peers,
                         consensus.epoch(),
                         consensus.highestLamport(),

@@ -179,7 +179,8 @@ final class Consensus {
         ElectedValidator creator = epoch.validator(event.event().creator());
         if (creator == null || !creator.signer().equals(event.signer())) {
             return new Verdict.Refused(
-                    "event " + event.id() + " is signed by " + event.signer() + ", which is not the signer of validator "
+                    "event " + event.id() + " is signed by " + event.signer()
+                            + ", which is not the signer of validator "
                             + event.event().creator(),
                     event.anchor().equals(epoch.anchor()));
         }

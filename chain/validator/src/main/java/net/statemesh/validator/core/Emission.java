@@ -159,7 +159,8 @@ final class Emission {
         // A validator that has backed off during a halt must respond promptly when the quorum returns.
         long leastMillis =
                 undecided >= MAX_UNDECIDED ? pace.patienceMillis() : isAlone() ? ALONE_MILLIS : pace.leastMillis();
-        return sinceMillis >= pace.patienceMillis(undecided) || (sinceMillis >= leastMillis && hasEventsFromQuorum(self));
+        return sinceMillis >= pace.patienceMillis(undecided)
+                || (sinceMillis >= leastMillis && hasEventsFromQuorum(self));
     }
 
     private boolean isAlone() {

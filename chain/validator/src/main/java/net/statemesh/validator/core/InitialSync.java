@@ -75,8 +75,7 @@ final class InitialSync {
                 if (standing.epoch() == epoch.number()
                         && !BulkSync.isAhead(standing, epoch, consensus.highestLamport())
                         && syncedEpochs.computeIfAbsent(peer, _ -> 0) != epoch.number()) {
-                    outbox.send(
-                            peer, new Message.StreamRequest(epoch.number(), BulkSync.BEGINNING, consensus.known()));
+                    outbox.send(peer, new Message.StreamRequest(epoch.number(), BulkSync.BEGINNING, consensus.known()));
                 }
             });
         }

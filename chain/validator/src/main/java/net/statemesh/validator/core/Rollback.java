@@ -40,7 +40,8 @@ public final class Rollback {
             throw new IllegalArgumentException(
                     "cannot roll back to epoch " + number + "; accepted: " + first + " to " + last);
         }
-        Ledger ledger = Ledger.open(store, engine, network.genesis()); // This comes first, so that a wrong network file changes nothing.
+        Ledger ledger = Ledger.open(
+                store, engine, network.genesis()); // This comes first, so that a wrong network file changes nothing.
         store.write(new Writes().put(Table.META, UNDER_WAY, Keys.of(number)), Durability.POWER);
         while (ledger.head().number() > target.anchorBlock()) {
             ledger.removeHead(new Writes());

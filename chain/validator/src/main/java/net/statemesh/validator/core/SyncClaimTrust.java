@@ -44,7 +44,8 @@ final class SyncClaimTrust {
         blockMillis = newestMillis;
         credit = isConfirmed
                 ? CREDIT_MILLIS * REFILL_DIVISOR
-                : Math.clamp(credit + (isClaimed ? -REFILL_DIVISOR : 1) * passedMillis, 0, CREDIT_MILLIS * REFILL_DIVISOR);
+                : Math.clamp(
+                        credit + (isClaimed ? -REFILL_DIVISOR : 1) * passedMillis, 0, CREDIT_MILLIS * REFILL_DIVISOR);
     }
 
     boolean holds() {

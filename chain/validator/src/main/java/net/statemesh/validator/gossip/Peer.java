@@ -168,7 +168,10 @@ final class Peer implements AutoCloseable {
             return;
         }
         if (waitingBytes.addAndGet(message.length) > MAX_WAITING_BYTES) {
-            LOG.warn("event=peer-dropped peer={} reason=\"its send queue exceeds {} bytes\"", remote(), MAX_WAITING_BYTES);
+            LOG.warn(
+                    "event=peer-dropped peer={} reason=\"its send queue exceeds {} bytes\"",
+                    remote(),
+                    MAX_WAITING_BYTES);
             drop();
             return;
         }

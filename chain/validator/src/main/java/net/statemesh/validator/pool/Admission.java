@@ -35,7 +35,8 @@ final class Admission {
     }
 
     /** The balance must cover all pending transactions together. A cheaper replacement need only cover itself, so a sender can always cancel. */
-    static void checkFunds(PooledTransaction added, SenderQueue queue, BigInteger balance) throws RefusedTransactionException {
+    static void checkFunds(PooledTransaction added, SenderQueue queue, BigInteger balance)
+            throws RefusedTransactionException {
         PooledTransaction replaced = queue.at(added.transaction.nonce());
         BigInteger freed = replaced == null ? BigInteger.ZERO : replaced.mostWei;
         BigInteger others = added.mostWei.compareTo(freed) <= 0

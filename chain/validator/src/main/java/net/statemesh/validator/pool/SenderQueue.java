@@ -140,7 +140,9 @@ final class SenderQueue {
             freeNonce++;
         }
         untakenNonce = Math.max(untakenNonce, nextNonce);
-        for (PooledTransaction next = byNonce.get(untakenNonce); next != null && next.isTaken; next = byNonce.get(untakenNonce)) {
+        for (PooledTransaction next = byNonce.get(untakenNonce);
+                next != null && next.isTaken;
+                next = byNonce.get(untakenNonce)) {
             untakenNonce++;
         }
     }

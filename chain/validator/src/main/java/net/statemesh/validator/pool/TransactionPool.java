@@ -362,7 +362,8 @@ public final class TransactionPool {
         List<SignedTransaction> untold = new ArrayList<>();
         long untoldBytes = 0;
         for (SenderQueue queue : ready) {
-            for (PooledTransaction waiting : queue.runnable().filter(each -> !each.isTold).toList()) {
+            for (PooledTransaction waiting :
+                    queue.runnable().filter(each -> !each.isTold).toList()) {
                 if (untold.size() >= MAX_TOLD || untoldBytes >= MAX_FORWARDED_BYTES) {
                     return untold;
                 }

@@ -54,7 +54,8 @@ final class HttpRequests extends SimpleChannelInboundHandler<FullHttpRequest> {
         } else if (request.method().equals(HttpMethod.OPTIONS)) {
             requestQueue.add(() -> answer(connection, keepAlive, HttpResponseStatus.NO_CONTENT, "text/plain", NOTHING));
         } else if (!request.method().equals(HttpMethod.POST)) {
-            requestQueue.add(() -> answer(connection, keepAlive, HttpResponseStatus.OK, "text/plain; charset=utf-8", GREETING));
+            requestQueue.add(
+                    () -> answer(connection, keepAlive, HttpResponseStatus.OK, "text/plain; charset=utf-8", GREETING));
         } else {
             byte[] body = ByteBufUtil.getBytes(request.content());
             requestQueue.add(() -> {

@@ -24,7 +24,11 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
     private boolean isInRequest;
 
     WebSocketUpgrade(
-            Dispatcher dispatcher, Announcer announcer, PendingRequestBytes unanswered, RequestQueue requestQueue, Budget unread) {
+            Dispatcher dispatcher,
+            Announcer announcer,
+            PendingRequestBytes unanswered,
+            RequestQueue requestQueue,
+            Budget unread) {
         this.dispatcher = dispatcher;
         this.announcer = announcer;
         this.unanswered = unanswered;
@@ -41,7 +45,10 @@ final class WebSocketUpgrade extends ChannelInboundHandlerAdapter {
             unanswered.upgraded();
             connection
                     .pipeline()
-                    .addAfter(connection.name(), "frames", new WebSocketFrames(dispatcher, announcer, requestQueue, unread))
+                    .addAfter(
+                            connection.name(),
+                            "frames",
+                            new WebSocketFrames(dispatcher, announcer, requestQueue, unread))
                     .addAfter(connection.name(), "whole", new WebSocketFrameAggregator(RpcServer.MAX_REQUEST_BYTES))
                     .addAfter(
                             connection.name(),

@@ -127,12 +127,14 @@ public final class Copy implements Callable<Integer> {
         RemoteCommand.Call call = call(applications, replica, command);
         try (Unpacking unpacking = new Unpacking(
                         folder,
-                        link -> session.console().progress("  skipped: " + link + ", which points outside the copied folder"));
+                        link -> session.console()
+                                .progress("  skipped: " + link + ", which points outside the copied folder"));
                 RemoteCommand remote = RemoteCommand.start(applications.api(), call, unpacking.input(), stderr)) {
             unpacking.whenOver(() -> remote.pump(new ByteArrayInputStream(new byte[] {'\n'})));
             int code = remote.exitCode();
             if (code == NO_SUCH_COMMAND && command.getFirst().equals("sh")) { // An image may have tar but no shell.
-                return fetch(applications, source, replica, command.subList(WAIT_FOR_LINE.size(), command.size()), folder);
+                return fetch(
+                        applications, source, replica, command.subList(WAIT_FOR_LINE.size(), command.size()), folder);
             }
             requireSuccess(code, stderr, source, "tar");
             return unpacking.finish();
@@ -152,11 +154,7 @@ public final class Copy implements Callable<Integer> {
             throw new StateMeshException(
                     ClientErrors.INVALID,
                     "tar in '" + place.application() + "' exited with code " + code + " at '" + place.path() + "'.",
-                    stderr
-                            .toString(StandardCharsets.UTF_8)
-                            .lines()
-                            .limit(20)
-                            .toList(),
+                    stderr.toString(StandardCharsets.UTF_8).lines().limit(20).toList(),
                     List.of("check the path in the container", "the container needs " + needs));
         }
     }

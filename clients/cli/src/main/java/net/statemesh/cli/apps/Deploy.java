@@ -194,7 +194,8 @@ public final class Deploy implements Callable<Integer> {
     private Optional<BuildSource> sources() {
         String name = given.value();
         if (name != null && name.matches("(?s).*(://|@.*:).*")) {
-            throw usage("NAME is an address.", "statemesh deploy --git URL"); // Do not echo it: it may contain a password.
+            throw usage(
+                    "NAME is an address.", "statemesh deploy --git URL"); // Do not echo it: it may contain a password.
         }
         if (name != null && namesFolder(name)) {
             if (source.image != null || source.path != null || source.git != null) {

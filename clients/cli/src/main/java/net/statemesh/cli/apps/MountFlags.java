@@ -169,7 +169,8 @@ final class MountFlags {
         boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
         String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
         if (text.contains("\uFFFD") || text.contains("\0")) {
-            throw usage("The file of --secret for " + name + " is not UTF-8 text: save it as UTF-8, or mount it at a path.");
+            throw usage("The file of --secret for " + name
+                    + " is not UTF-8 text: save it as UTF-8, or mount it at a path.");
         }
         return text.replaceAll("^\uFEFF|[\r\n]+\\z", "").getBytes(StandardCharsets.UTF_8);
     }

@@ -140,7 +140,8 @@ final class TarExtraction {
         if (!first.startsWith(real)
                 || !Files.exists(first)
                 || !first.toRealPath().startsWith(real)) {
-            throw refused(entry.getName(), "it is a hard link to '" + entry.getLinkName() + "', which is not in the folder");
+            throw refused(
+                    entry.getName(), "it is a hard link to '" + entry.getLinkName() + "', which is not in the folder");
         }
         return first;
     }

@@ -12,6 +12,7 @@ import net.statemesh.client.ChainClientErrors;
 public final class ChainErrors {
     /** No chain node is configured, or it does not respond. */
     public static final ErrorCode NO_CHAIN = ChainClientErrors.NO_CHAIN;
+
     public static final ErrorCode REFUSED = ChainClientErrors.REFUSED;
     /** An address, amount, hash or block number is malformed. */
     public static final ErrorCode BAD_VALUE = ChainClientErrors.BAD_VALUE;

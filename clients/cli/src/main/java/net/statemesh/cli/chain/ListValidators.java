@@ -38,8 +38,7 @@ final class ListValidators implements Callable<Integer> {
         new Listing<JsonNode>(
                         List.of(
                                 Column.of("ID", each -> each.path("id").asText()),
-                                Column.of(
-                                        "SIGNER", each -> each.path("signer").asText()),
+                                Column.of("SIGNER", each -> each.path("signer").asText()),
                                 Column.of(
                                         "VOTE",
                                         each -> String.format(

@@ -47,7 +47,8 @@ record Sender(Session session, ChainClient client, SigningKey signer) {
                         client.number("eth_getTransactionCount", from, "pending")
                                 .longValue(),
                         Word.ZERO,
-                        Word.of(price.shiftLeft(1)), // The price may rise before the next block. Only the actual price is paid.
+                        Word.of(price.shiftLeft(
+                                1)), // The price may rise before the next block. Only the actual price is paid.
                         gas.longValue() + marginGas,
                         Optional.of(recipient),
                         Word.of(wei),

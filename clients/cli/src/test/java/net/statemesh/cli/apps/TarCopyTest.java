@@ -67,7 +67,8 @@ class TarCopyTest {
         Path out = Files.createDirectories(folder.resolve("out"));
         Files.createSymbolicLink(out.resolve("dir"), elsewhere);
         byte[] archive = archive(new TarArchiveEntry("dir/file"), "x");
-        assertThatThrownBy(() -> unpack(archive, out)).hasMessageContaining("a link in its path points outside the folder");
+        assertThatThrownBy(() -> unpack(archive, out))
+                .hasMessageContaining("a link in its path points outside the folder");
         assertThat(elsewhere).isEmptyDirectory();
     }
 

@@ -149,7 +149,8 @@ class ComposeDeployTest extends EndToEndFixture {
         assertThat(compose(file.formatted("one", "db"), "--no-wait").code()).isZero();
         assertThat(compose(file.formatted("other", "db")).err())
                 .contains("application/db is there already, from the compose project 'one'");
-        assertThat(compose(file.formatted("one", "renamed")).err()).contains("the volume would start empty", "name: db-data");
+        assertThat(compose(file.formatted("one", "renamed")).err())
+                .contains("the volume would start empty", "name: db-data");
         assertThat(everything()).containsExactly("Application db", "Service db");
     }
 

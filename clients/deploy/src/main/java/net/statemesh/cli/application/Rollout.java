@@ -79,7 +79,8 @@ public final class Rollout {
                             JsonNode object = state.orElseThrow(() -> gone(name));
                             latest.set(object);
                             ApplicationStatus status = Statuses.status(object);
-                            RolloutVerdict verdict = tolerateRestarts(RolloutVerdict.of(status, generation, wanted), status);
+                            RolloutVerdict verdict =
+                                    tolerateRestarts(RolloutVerdict.of(status, generation, wanted), status);
                             seen.set(status);
                             if (status.observedGeneration() >= generation) {
                                 listener.replicas(status.replicaStatuses());

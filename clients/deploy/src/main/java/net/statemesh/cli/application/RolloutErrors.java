@@ -25,6 +25,7 @@ public class RolloutErrors {
     public static final ErrorCode NO_RELEASE = new ErrorCode("SM-ROLLOUT-013", ErrorKind.USER);
     /** The container runs, but did not become ready. */
     public static final ErrorCode NOT_READY = new ErrorCode("SM-ROLLOUT-014", ErrorKind.PLATFORM);
+
     public static final ErrorCode PRIORITY_NOT_ALLOWED = new ErrorCode("SM-ROLLOUT-015", ErrorKind.USER);
     public static final ErrorCode RELEASE_COMMAND_FAILED = new ErrorCode("SM-ROLLOUT-019", ErrorKind.PLATFORM);
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-ROLLOUT-020", ErrorKind.TIMEOUT);

@@ -99,7 +99,9 @@ public final class ApiClient implements AutoCloseable {
     /** Like {@link #find}, but also returns empty if the server does not know the group, version or namespace. */
     public Optional<JsonNode> findPath(String path) {
         HttpResponse<byte[]> response = send(request(path).GET());
-        return response.statusCode() == 404 ? Optional.empty() : Optional.of(checked(response, tree(response.body()), path));
+        return response.statusCode() == 404
+                ? Optional.empty()
+                : Optional.of(checked(response, tree(response.body()), path));
     }
 
     /** Returns all items of a collection, reading it page by page. */

@@ -12,6 +12,7 @@ public final class ClientErrors {
     public static final ErrorCode NOT_AUTHENTICATED = new ErrorCode("SM-CLIENT-002", ErrorKind.NOT_AUTHORISED);
     /** The user lacks the permission. */
     public static final ErrorCode FORBIDDEN = new ErrorCode("SM-CLIENT-003", ErrorKind.NOT_AUTHORISED);
+
     public static final ErrorCode NOT_FOUND = new ErrorCode("SM-CLIENT-004", ErrorKind.USER);
     /** The object already exists, or was changed concurrently. */
     public static final ErrorCode CONFLICT = new ErrorCode("SM-CLIENT-005", ErrorKind.USER);
@@ -23,6 +24,7 @@ public final class ClientErrors {
     public static final ErrorCode TLS = new ErrorCode("SM-CLIENT-008", ErrorKind.NOT_AUTHORISED);
     /** StateMesh's CRDs are not installed. */
     public static final ErrorCode NOT_INSTALLED = new ErrorCode("SM-CLIENT-009", ErrorKind.USER);
+
     public static final ErrorCode KUBECONFIG = new ErrorCode("SM-CLIENT-010", ErrorKind.USER);
     /** The cluster has no resource metrics for pods. */
     public static final ErrorCode NO_METRICS = new ErrorCode("SM-CLIENT-011", ErrorKind.PLATFORM);

@@ -58,7 +58,8 @@ record KubeconfigFile(Path file, JsonNode root) {
         JsonNode user = named("users", userName).path("user");
         for (String field : NOT_SUPPORTED) {
             if (user.hasNonNull(field)) {
-                throw unusable("user '" + userName + "' has the field '" + field + "', which statemesh does not support");
+                throw unusable(
+                        "user '" + userName + "' has the field '" + field + "', which statemesh does not support");
             }
         }
         Kubeconfig.Route route = route(cluster);

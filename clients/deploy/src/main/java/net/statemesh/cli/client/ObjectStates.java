@@ -72,7 +72,8 @@ public final class ObjectStates {
     }
 
     /** Lists the object, and then watches it until there is a result, the watch closes or the deadline passes. */
-    private <T> Optional<T> listAndWatch(long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge, Ticks ticks) {
+    private <T> Optional<T> listAndWatch(
+            long deadlineNanos, Function<Optional<JsonNode>, Optional<T>> judge, Ticks ticks) {
         JsonNode collection = api.collection(selected);
         JsonNode object = collection.path("items").path(0);
         Optional<T> result = judge.apply(object.isMissingNode() ? Optional.empty() : Optional.of(object));

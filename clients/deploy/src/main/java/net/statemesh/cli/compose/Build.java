@@ -49,7 +49,11 @@ public record Build(
         Path dockerfile = files.path(Value.text(
                 new Place("", 0, "", context), build.get("dockerfile").textOr("Dockerfile")));
         if (written.text().contains("://") || written.text().startsWith("git@")) {
-            files.findings().stop(written, "remote build contexts are not supported", "clone the repository, and use its folder");
+            files.findings()
+                    .stop(
+                            written,
+                            "remote build contexts are not supported",
+                            "clone the repository, and use its folder");
         } else if (!build.get("dockerfile_inline").isGiven()) {
             files.file(dockerfile, build.place());
         }

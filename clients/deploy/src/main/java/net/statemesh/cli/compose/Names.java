@@ -105,7 +105,10 @@ final class Names {
                     .findFirst()
                     .ifPresentOrElse(
                             user -> project.findings()
-                                    .stop(written, why + "; '" + user.getKey() + "' uses it", "rename it in both places"),
+                                    .stop(
+                                            written,
+                                            why + "; '" + user.getKey() + "' uses it",
+                                            "rename it in both places"),
                             () -> project.findings().note(written, why, "rename it, if a service uses it"));
         });
     }

@@ -37,7 +37,8 @@ record Publishing(Value service, Findings findings) {
     /** Returns at most one entrypoint, because an application has one generated host name. */
     List<Entrypoint> entrypoints() {
         List<Value> published = service.get("ports").items();
-        Optional<Value> chosen = Stream.concat(published.stream().filter(Publishing::isDeclaredHttp), published.stream())
+        Optional<Value> chosen = Stream.concat(
+                        published.stream().filter(Publishing::isDeclaredHttp), published.stream())
                 .filter(port -> obstacle(port).isEmpty())
                 .findFirst();
         for (Value port : published) {

@@ -36,7 +36,9 @@ final class ShellWords {
                 begun = true;
             } else if (quote == 0 && OPERATORS.indexOf(letter) >= 0) {
                 findings.note(
-                        command, "it is not run by a shell, so, as under Compose, it ends before '" + letter + "'", IN_A_SHELL);
+                        command,
+                        "it is not run by a shell, so, as under Compose, it ends before '" + letter + "'",
+                        IN_A_SHELL);
                 begun &= letter != '>' || !word.toString().matches("[0-9].*");
                 break;
             } else if (quote == 0 && " \t\r\n".indexOf(letter) >= 0) {

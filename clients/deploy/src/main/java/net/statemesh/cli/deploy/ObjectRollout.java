@@ -75,7 +75,8 @@ final class ObjectRollout {
     }
 
     private boolean poll(boolean last, Duration timeout) {
-        Optional<Progress> over = new ObjectStates(api, write.collection(), manifest.name()).await(POLL_INTERVAL, this::judge);
+        Optional<Progress> over =
+                new ObjectStates(api, write.collection(), manifest.name()).await(POLL_INTERVAL, this::judge);
         if (over.isPresent() && over.get().state() == Progress.State.DONE) {
             listener.done(manifest + "  " + over.get().words());
             return true;

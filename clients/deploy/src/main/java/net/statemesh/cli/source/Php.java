@@ -57,7 +57,8 @@ final class Php implements Language {
     public Recipe recipe(SourceFiles files, String marker, @Nullable String start) {
         JsonNode needs = files.has(MANIFEST) ? files.json(MANIFEST).path("require") : MissingNode.getInstance();
         Version version = Version.choose(
-                Version.Constraint.at(MANIFEST, needs.path("php")).or(() -> Version.Constraint.ofTool(files, "php")), LINES);
+                Version.Constraint.at(MANIFEST, needs.path("php")).or(() -> Version.Constraint.ofTool(files, "php")),
+                LINES);
         Recipe recipe = new Recipe("PHP", version, "php:" + version.number() + "-apache");
         recipe.instructions.add("STOPSIGNAL SIGTERM");
         if (files.has(MANIFEST)) {

@@ -101,7 +101,8 @@ final class Python implements Language {
                 .or(() -> Version.Constraint.in(files, "runtime.txt"))
                 .or(() -> Version.Constraint.ofTool(files, "python"))
                 .or(() -> Version.Constraint.at(files, PROJECT, "^\\h*(?:requires-)?python\\h*=\\h*['\"]([^'\"]+)"))
-                .or(() -> Version.Constraint.at(files, "Pipfile", "^\\h*python_(?:full_)?version\\h*=\\h*['\"]([^'\"]+)"))
+                .or(() ->
+                        Version.Constraint.at(files, "Pipfile", "^\\h*python_(?:full_)?version\\h*=\\h*['\"]([^'\"]+)"))
                 .map(wish -> wish.without("(?i)^c?python[-@ ]?"));
     }
 }

@@ -88,7 +88,8 @@ final class PythonStart {
             Optional<String> application = files.find(file, "^(\\w+)" + made)
                     .map(variable -> module(file) + ":" + variable)
                     .or(() -> Optional.of(factory.replace("%s", module(file)))
-                            .filter(call -> files.containsMatch(file, "^def create_app\\(") && files.containsMatch(file, made)));
+                            .filter(call -> files.containsMatch(file, "^def create_app\\(")
+                                    && files.containsMatch(file, made)));
             if (application.isPresent()) {
                 recipe.tools.add(name);
                 return application.map(found -> server + found);

@@ -90,8 +90,8 @@ public final class Recognition {
         if (overrides.concernsRecipe()) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "--start-command, --build-command, --base-image, --build-image and --pages cannot be used with '" + file
-                            + "'.",
+                    "--start-command, --build-command, --base-image, --build-image and --pages cannot be used with '"
+                            + file + "'.",
                     List.of(),
                     List.of("leave them out", "--as LANGUAGE builds the sources instead"));
         }

@@ -42,7 +42,8 @@ final class Ruby implements Language {
         recipe.caches.put("BUNDLE_GLOBAL_GEM_CACHE", "true");
         boolean vendored = files.hasFolder("vendor/cache");
         recipe.install = "bundle install" + (vendored ? " --local --no-cache" : "");
-        if (!vendored && !files.containsMatch(MANIFEST, "^[^#\\n]*\\b(gemspec|path|eval_gemfile|require_relative|File)\\b")) {
+        if (!vendored
+                && !files.containsMatch(MANIFEST, "^[^#\\n]*\\b(gemspec|path|eval_gemfile|require_relative|File)\\b")) {
             recipe.manifests = files.present(MANIFEST, LOCK, VERSION_FILE, ".tool-versions");
             // Copying the sources restores the lock file, without the platform that Bundler may have added.
             recipe.finish = files.has(LOCK) ? "bundle install --local --quiet" : "";

@@ -116,8 +116,8 @@ final class PodPlan {
     private void run(SandboxView sandbox) {
         in.view().containers().stream()
                 .filter(c -> c.state() == ContainerView.State.UNKNOWN)
-                .forEach(c -> propose(
-                        new Action.StopContainer(c.id(), c.name(), Duration.ZERO, "the runtime reports its state as unknown")));
+                .forEach(c -> propose(new Action.StopContainer(
+                        c.id(), c.name(), Duration.ZERO, "the runtime reports its state as unknown")));
         Optional<Container> init = in.nextInit(probes::mayBeFollowed);
         in.initContainers().stream()
                 .takeWhile(c -> init.isEmpty() || !c.equals(init.get()))

@@ -23,7 +23,8 @@ final class PodRemoval {
         }
         target.view().sandboxes().stream().map(SandboxView::id).forEach(node.runtime()::removeSandbox);
         node.volumes()
-                .giveBackClaims(target.pod().getMetadata().getUid()); // the replacement needs them once this pod is deleted
+                .giveBackClaims(
+                        target.pod().getMetadata().getUid()); // the replacement needs them once this pod is deleted
         node.cgroups().remove(target.pod());
         PrivateFiles.removeTree(node.paths().logs(target.pod()));
         if (!target.gone()) {

@@ -108,7 +108,9 @@ public final class Prober {
             return networkCheck.ask(target);
         } catch (ConnectException e) {
             String hint = target.host().equals(podIp)
-                    ? ListeningSockets.hint(containerId, port).map(text -> "; " + text).orElse("")
+                    ? ListeningSockets.hint(containerId, port)
+                            .map(text -> "; " + text)
+                            .orElse("")
                     : "";
             return new Answer(false, "connection to " + target + " refused" + hint);
         }

@@ -148,8 +148,9 @@ final class VolumeFiles {
     private static void put(Map<String, Content> files, String path, byte[] bytes, @Nullable Integer mode) {
         boolean leaves = path.startsWith("/") || List.of(path.split("/", -1)).contains("..");
         if (leaves || path.startsWith("..")) {
-            throw broken("path '" + path
-                    + "' of a volume file; accepted: a relative path that has no '..' segment and does not start with '..'");
+            throw broken(
+                    "path '" + path
+                            + "' of a volume file; accepted: a relative path that has no '..' segment and does not start with '..'");
         }
         files.keySet().stream()
                 .filter(other -> path.startsWith(other + "/") || other.startsWith(path + "/"))

@@ -42,7 +42,8 @@ class AdmissionTest {
     @Test
     void nodeHasANumberOfPodsAndNoMore() {
         Pod small = pod(new ContainerBuilder().withName("web").build());
-        assertThat(Admission.capacityRefusal(small, List.of(small, small), CAPACITY)).isEmpty();
+        assertThat(Admission.capacityRefusal(small, List.of(small, small), CAPACITY))
+                .isEmpty();
         assertThat(Admission.capacityRefusal(small, List.of(small, small, small), CAPACITY))
                 .hasValueSatisfying(refusal -> {
                     assertThat(refusal.reason()).isEqualTo("OutOfpods");

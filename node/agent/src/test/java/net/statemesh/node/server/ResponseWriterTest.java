@@ -19,7 +19,8 @@ class ResponseWriterTest {
     @Test
     void requestIsOverBeforeItsClientCanSeeTheAnswer() {
         EmbeddedChannel channel = new EmbeddedChannel(new Client(), new ChannelInboundHandlerAdapter());
-        ResponseWriter answer = new ResponseWriter(channel.pipeline().lastContext(), new Writability(), () -> order.add("over"));
+        ResponseWriter answer =
+                new ResponseWriter(channel.pipeline().lastContext(), new Writability(), () -> order.add("over"));
 
         answer.send(200, "text/plain", "ok");
 

@@ -50,7 +50,8 @@ public final class DnsServer implements AutoCloseable {
     private final ClientLimiter connected = new ClientLimiter(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ONE);
     private final Parts parts = new Parts();
 
-    private DnsServer(QueryResolver questions, Predicate<InetAddress> mayAsk, InetSocketAddress listen) throws IOException {
+    private DnsServer(QueryResolver questions, Predicate<InetAddress> mayAsk, InetSocketAddress listen)
+            throws IOException {
         this.questions = questions;
         this.mayAsk = mayAsk;
         try {

@@ -145,7 +145,10 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         try {
             names = ZoneNames.of(JSON.readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {}));
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, so names are unavailable until the API server responds: {}", file, e.getMessage());
+            LOG.warn(
+                    "{} cannot be read, so names are unavailable until the API server responds: {}",
+                    file,
+                    e.getMessage());
         }
     }
 }

@@ -54,8 +54,8 @@ public final class Dependence {
                 .filter(volume -> stayingOf(volume.copies().inStep().keySet()) < COPIES_THAT_SERVE)
                 .count();
         if (stopping > 0) {
-            return Optional.of(
-                    "volumes that need another node for their replica first: " + stopping + " (kubectl get volumes -A)");
+            return Optional.of("volumes that need another node for their replica first: " + stopping
+                    + " (kubectl get volumes -A)");
         }
         return voters.contains(node) && 2 * stayingOf(voters) <= voters.size()
                 ? Optional.of("the volume catalog needs a majority of " + String.join(", ", voters))

@@ -23,7 +23,8 @@ public final class VoterChoice {
         List<Host> voters = hosts.stream()
                 .filter(host -> names.contains(host.name()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<Host> staying = voters.stream().filter(host -> !needsReplacement(host)).toList();
+        List<Host> staying =
+                voters.stream().filter(host -> !needsReplacement(host)).toList();
         List<Host> candidates = hosts.stream()
                 .filter(host -> !voters.contains(host) && !host.isAway() && host.use() == Host.Use.OPEN)
                 .toList();

@@ -58,7 +58,8 @@ public final class Head {
         isWriter = won.isWriter();
         Request.Open open = new Request.Open(isWriter ? world.node() : "");
         members = new ReplicaMembership(
-                new ReplicaClient.Context(world, won.volume().term().epoch(), open, () -> ++sessions, this::review, this::fence),
+                new ReplicaClient.Context(
+                        world, won.volume().term().epoch(), open, () -> ++sessions, this::review, this::fence),
                 won);
         maintenance = new Maintenance(geometry, members, rangeLock, this::review);
         tickedAtMillis = world.nowMillis();
@@ -133,7 +134,8 @@ public final class Head {
                                 }))));
     }
 
-    private void askOne(Request request, Predicate<Answer> accept, List<ReplicaClient> refused, Consumer<Boolean> done) {
+    private void askOne(
+            Request request, Predicate<Answer> accept, List<ReplicaClient> refused, Consumer<Boolean> done) {
         Optional<ReplicaClient> nearest = members.in(Role.IN_STEP).stream()
                 .filter(link -> !refused.contains(link))
                 .max(Comparator.comparing(link -> link.node.equals(world.node())));

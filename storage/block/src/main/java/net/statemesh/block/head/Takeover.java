@@ -122,8 +122,9 @@ public final class Takeover {
             return;
         }
         // The previous primary's leases have expired, so do not wait another second for its local replica.
-        Set<String> suspects =
-                unresponsive.contains(volume.term().head()) ? Set.of(volume.term().head()) : Set.of();
+        Set<String> suspects = unresponsive.contains(volume.term().head())
+                ? Set.of(volume.term().head())
+                : Set.of();
         proposal = new Proposal(
                 world,
                 acquire,

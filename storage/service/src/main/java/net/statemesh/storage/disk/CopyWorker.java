@@ -87,7 +87,8 @@ final class CopyWorker implements AutoCloseable {
             while (true) {
                 List<Work> batch = new ArrayList<>(List.of(queue.take()));
                 queue.drainTo(batch, MAX_BATCH);
-                queueCapacity.release(batch.stream().mapToInt(CopyWorker::blocks).sum());
+                queueCapacity.release(
+                        batch.stream().mapToInt(CopyWorker::blocks).sum());
                 answer(batch);
                 usedBytes = copy.usedBytes();
                 snapshotBytes = copy.snapshotBytes();

@@ -126,7 +126,8 @@ public final class AttachedVolume implements AutoCloseable {
             int from = done;
             long first = (offset + from) / BLOCK_BYTES;
             int count = Math.min(GEOMETRY.blocksLeftInExtent(first), (length - from) / BLOCK_BYTES);
-            pieces.add(attachment.filling
+            pieces.add(attachment
+                    .filling
                     .of(GEOMETRY.extentOf(first))
                     .thenCompose(_ -> piece.of(first, count, from))
                     .thenAccept(wentWell -> {

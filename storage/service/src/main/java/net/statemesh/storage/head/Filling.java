@@ -76,7 +76,9 @@ final class Filling {
     }
 
     private void fetchInBackground() {
-        while (backgroundFetches < MAX_BACKGROUND_FETCHES && attachment.volume().filling() && !attachment.ended.isDone()) {
+        while (backgroundFetches < MAX_BACKGROUND_FETCHES
+                && attachment.volume().filling()
+                && !attachment.ended.isDone()) {
             int extent = filled.nextClearBit(cursor);
             if (extent >= extents()) {
                 return;
@@ -121,7 +123,8 @@ final class Filling {
 
     private CompletableFuture<Boolean> isEmpty(int extent) {
         AtomicBoolean empty = new AtomicBoolean();
-        return attachment.perform((head, done) -> head.read(
+        return attachment
+                .perform((head, done) -> head.read(
                         GEOMETRY.firstBlockOf(extent),
                         GEOMETRY.extentBlocks(),
                         blocks -> {

@@ -33,7 +33,8 @@ public final class Heads implements AutoCloseable {
 
     private synchronized AttachedVolume attach(Claim claim, VolumeKey key) {
         String volume = claim.volume();
-        Optional.ofNullable(attachments.get(volume)).ifPresent(before -> before.end("has a new attachment on this node"));
+        Optional.ofNullable(attachments.get(volume))
+                .ifPresent(before -> before.end("has a new attachment on this node"));
         VolumeAttachment volumeAttachment = new VolumeAttachment(around, claim);
         attachments.put(volume, volumeAttachment);
         return new AttachedVolume(volumeAttachment, key);
@@ -42,7 +43,8 @@ public final class Heads implements AutoCloseable {
     public synchronized Map<String, HeadStatus> statuses() {
         attachments.values().removeIf(volumeAttachment -> volumeAttachment.ended.isDone());
         Map<String, HeadStatus> all = new HashMap<>();
-        attachments.forEach((volume, volumeAttachment) -> volumeAttachment.status().ifPresent(status -> all.put(volume, status)));
+        attachments.forEach(
+                (volume, volumeAttachment) -> volumeAttachment.status().ifPresent(status -> all.put(volume, status)));
         return all;
     }
 
@@ -55,12 +57,17 @@ public final class Heads implements AutoCloseable {
                 volumeAttachment.end("was deleted");
             }
         });
-        view.unattended().forEach(id -> attachments.computeIfAbsent(id, _ -> new VolumeAttachment(around, Claim.forMaintenance(id))));
+        view.unattended()
+                .forEach(id ->
+                        attachments.computeIfAbsent(id, _ -> new VolumeAttachment(around, Claim.forMaintenance(id))));
     }
 
     @Override
     public synchronized void close() {
-        attachments.values().forEach(volumeAttachment -> volumeAttachment.end("lost its primary, because the storage service is stopping"));
+        attachments
+                .values()
+                .forEach(volumeAttachment ->
+                        volumeAttachment.end("lost its primary, because the storage service is stopping"));
         attachments.values().forEach(volumeAttachment -> volumeAttachment.ended.join());
     }
 }

@@ -157,8 +157,7 @@ public final class Transport implements AutoCloseable {
             protected void initChannel(Channel channel) {
                 channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
                 channel.config()
-                        .setAllocator(
-                                PooledByteBufAllocator.DEFAULT); // the default does not pool extent-sized buffers
+                        .setAllocator(PooledByteBufAllocator.DEFAULT); // the default does not pool extent-sized buffers
                 channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES, MAX_UNSENT_BYTES));
                 LengthFieldBasedFrameDecoder frames =
                         new LengthFieldBasedFrameDecoder(MAX_FRAME_BYTES, 0, Integer.BYTES, 0, Integer.BYTES);

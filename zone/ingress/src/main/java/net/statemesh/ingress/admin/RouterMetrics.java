@@ -52,7 +52,11 @@ final class RouterMetrics implements MeterBinder {
         counter(registry, "connect.failures", "Replicas that could not be connected to", LoopMetrics::connectFailures);
         counter(registry, "retries", "Requests that went to another replica", LoopMetrics::retries);
         counter(registry, "connections", "Accepted client connections", LoopMetrics::connectionsOpened);
-        counter(registry, "connections.refused", "Client connections rejected by a limit", LoopMetrics::connectionsRefused);
+        counter(
+                registry,
+                "connections.refused",
+                "Client connections rejected by a limit",
+                LoopMetrics::connectionsRefused);
         counter(
                 registry,
                 "access.log.dropped.lines",

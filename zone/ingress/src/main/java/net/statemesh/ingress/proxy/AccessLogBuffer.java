@@ -11,6 +11,7 @@ final class AccessLogBuffer {
     private static final int BUFFER_BYTES = 32 << 10;
     /** Longer values are truncated. */
     private static final int MAX_VALUE_BYTES = 512;
+
     private static final int MAX_LINE_BYTES = 4 << 10;
 
     private static final int MAX_NUMBER_DIGITS = 20;
@@ -81,8 +82,7 @@ final class AccessLogBuffer {
         length += MAX_NUMBER_DIGITS - at;
     }
 
-    @SuppressWarnings(
-            "deprecation") // copies each character's low byte, which suits ASCII and does not allocate
+    @SuppressWarnings("deprecation") // copies each character's low byte, which suits ASCII and does not allocate
     private void ascii(String text) {
         text.getBytes(0, text.length(), buffer, length);
         length += text.length();

@@ -188,7 +188,11 @@ final class GrpcRelay {
      */
     private boolean retryUnprocessed() {
         PathRoute before = route;
-        if (over || responseStarted || before == null || !sent.isComplete() || unprocessedRetries == MAX_UNPROCESSED_RETRIES) {
+        if (over
+                || responseStarted
+                || before == null
+                || !sent.isComplete()
+                || unprocessedRetries == MAX_UNPROCESSED_RETRIES) {
             return false;
         }
         unprocessedRetries++;

@@ -23,7 +23,8 @@ final class HalfClosed {
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException e) {
-            throw new LinkageError("this Netty version has no setFlag; check whether it still needs this workaround", e);
+            throw new LinkageError(
+                    "this Netty version has no setFlag; check whether it still needs this workaround", e);
         }
     }
 

@@ -118,8 +118,9 @@ public final class Http3Listener {
         @Override
         void sweep(int tick) {
             QuicChannel channel = (QuicChannel) context().channel();
-            int timeoutSeconds =
-                    channel.isActive() ? loop.idleTimeoutSeconds(used) : loop.limits().handshakeSeconds();
+            int timeoutSeconds = channel.isActive()
+                    ? loop.idleTimeoutSeconds(used)
+                    : loop.limits().handshakeSeconds();
             if (streams == 0 && tick - idleSinceTick >= timeoutSeconds) {
                 var _ = channel.close(true, Http3ErrorCode.H3_NO_ERROR.code(), Unpooled.EMPTY_BUFFER);
             }

@@ -96,7 +96,9 @@ final class RuledRequest {
             return new LocalResponse(status, "Redirect", "Location: " + moved(head, redirect.to()) + "\r\n", null);
         }
         long maxBytes = route.maxBodyBytes(loop.limits().maxRequestBodyBytes());
-        return head.contentLength() > maxBytes ? LocalResponse.of(Failure.BODY_TOO_LARGE.with(maxBytes)) : identify(head);
+        return head.contentLength() > maxBytes
+                ? LocalResponse.of(Failure.BODY_TOO_LARGE.with(maxBytes))
+                : identify(head);
     }
 
     private static LocalResponse tooMany(long waitNanos) {

@@ -120,7 +120,8 @@ final class RuledResponse implements Front {
     private void replace(ResponseHead head, byte[] page) {
         isReplaced = true;
         String lines = lines() + "Content-Type: text/html; charset=utf-8\r\nContent-Length: " + page.length + "\r\n";
-        IntPredicate drops = field -> drops(head, field) || describesBody(head, field) || head.beginsWith(field, CONTENT_PREFIX);
+        IntPredicate drops =
+                field -> drops(head, field) || describesBody(head, field) || head.beginsWith(field, CONTENT_PREFIX);
         boolean hasBody = !isHeadRequest() && page.length > 0;
         client.responseHead(loop.edits().edit(head, drops, lines), hasBody, hasBody ? page.length : 0);
         if (hasBody) {
@@ -137,7 +138,9 @@ final class RuledResponse implements Front {
     /** Also drops the replica's CORS headers, because browsers reject two allowed origins. */
     private boolean drops(ResponseHead head, int field) {
         return rules.response().drops(head, field)
-                || (rules.cors() != null && exchange.record().endpoint() != null && head.beginsWith(field, CORS_PREFIX));
+                || (rules.cors() != null
+                        && exchange.record().endpoint() != null
+                        && head.beginsWith(field, CORS_PREFIX));
     }
 
     private static boolean describesBody(ResponseHead head, int field) {

@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
  * The last handler of a pipeline, whose deadlines are checked by a sweep once a second. That is cheaper than a timer
  * per request.
  */
-@SuppressWarnings(
-        "FutureReturnValueIgnored") // channelInactive handles a failed write or close
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write or close
 abstract class SweptHandler extends ChannelInboundHandlerAdapter {
     private static final int NOT_LISTED = -1;
     private static final Logger LOG = LoggerFactory.getLogger(SweptHandler.class);

@@ -87,7 +87,8 @@ record IngressRoutes(
             List<ServiceBackend> all = branch == null
                     ? List.of(resolveBackend(path, 1, tls, null, alive))
                     : branch.backends().stream()
-                            .map(backend -> resolveBackend(path.to(backend), backend.weight(), tls, backend.tls(), alive))
+                            .map(backend ->
+                                    resolveBackend(path.to(backend), backend.weight(), tls, backend.tls(), alive))
                             .toList();
             claims.add(claim(
                     path,
@@ -170,7 +171,10 @@ record IngressRoutes(
                 branch != null && branch.wholePath(),
                 branch == null ? null : branch.timeoutMillis(),
                 rules != null && Boolean.TRUE.equals(rules.sticky())
-                        ? services.stream().map(ServiceBackend::service).sorted().collect(Collectors.joining(","))
+                        ? services.stream()
+                                .map(ServiceBackend::service)
+                                .sorted()
+                                .collect(Collectors.joining(","))
                         : null);
         return branching.equals(Branching.NONE) ? null : branching;
     }
@@ -214,7 +218,8 @@ record IngressRoutes(
                 }
             }
         }
-        return new ServiceBackend(path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
+        return new ServiceBackend(
+                path.service(), weight, port.getPort(), ready, canary, canaryPercent, scaled(service), ids);
     }
 
     /**

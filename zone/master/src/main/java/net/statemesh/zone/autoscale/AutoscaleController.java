@@ -143,8 +143,7 @@ public final class AutoscaleController implements AutoCloseable {
             work.run();
         } catch (RuntimeException e) {
             boolean expected = e instanceof NotLeadingException
-                    || (e instanceof KubernetesClientException refused
-                            && CONFLICT_CODES.contains(refused.getCode()));
+                    || (e instanceof KubernetesClientException refused && CONFLICT_CODES.contains(refused.getCode()));
             if (!expected) {
                 LOG.warn("autoscale key={} failed, will be tried again: {}", what, e.toString());
             }
@@ -163,7 +162,8 @@ public final class AutoscaleController implements AutoCloseable {
     private void evaluate(Application application) {
         Scaler.Look look = look(application);
         Watched watched = byUid.computeIfAbsent(
-                application.getMetadata().getUid(), _ -> new Watched(new Scaler(), new MissingMetricsWarning(look.nowMillis())));
+                application.getMetadata().getUid(),
+                _ -> new Watched(new Scaler(), new MissingMetricsWarning(look.nowMillis())));
         watched.blindness()
                 .of(look)
                 .ifPresent(text -> events.record(application, EventRecorder.WARNING, Reason.LOAD_UNKNOWN, text));

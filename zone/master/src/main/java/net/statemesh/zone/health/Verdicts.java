@@ -38,7 +38,8 @@ final class Verdicts {
                 alive(
                         "Unknown",
                         Reason.NODE_LINK_CUT,
-                        "the master has had no heartbeat from the node " + silence + ", but other nodes reach it: its replicas stay");
+                        "the master has had no heartbeat from the node " + silence
+                                + ", but other nodes reach it: its replicas stay");
             case AGENT_AWAY ->
                 alive(
                         "Unknown",

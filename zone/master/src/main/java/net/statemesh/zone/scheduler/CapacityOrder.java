@@ -38,7 +38,8 @@ final class CapacityOrder {
     Collection<NodeState> promising(Policy policy, long cpuMillis) {
         return switch (policy) {
             case SPREADING -> emptiestFirst.values();
-            case PACKING -> leastCpuFirst.tailMap(new SortKey(cpuMillis, ""), true).values();
+            case PACKING ->
+                leastCpuFirst.tailMap(new SortKey(cpuMillis, ""), true).values();
         };
     }
 

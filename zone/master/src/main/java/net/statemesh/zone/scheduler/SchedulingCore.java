@@ -169,7 +169,9 @@ public final class SchedulingCore {
 
     private Optional<Step> decide(Waiting waits, long nowMillis) {
         try {
-            return waits.pod().gang() == null ? Optional.of(schedulePod(waits, nowMillis)) : scheduleGang(waits, nowMillis);
+            return waits.pod().gang() == null
+                    ? Optional.of(schedulePod(waits, nowMillis))
+                    : scheduleGang(waits, nowMillis);
         } catch (RuntimeException e) {
             queue.park(waits.pod().key(), nowMillis, SchedulingQueue.MAX_PARKED_MILLIS);
             throw e;

@@ -75,8 +75,10 @@ public final class PushRemote {
         Map<String, String> words = Map.of(
                 "@HERE@", Shell.quoted(folder.toRealPath().toString()),
                 "@REMOTE@",
-                        Shell.quoted(
-                                "./" + folder.toRealPath().relativize(bare)), // Relative, because a # in a parent folder would start the ref.
+                        Shell.quoted("./"
+                                + folder.toRealPath()
+                                        .relativize(
+                                                bare)), // Relative, because a # in a parent folder would start the ref.
                 "@COMMAND@", deploy.stream().map(Shell::quoted).collect(Collectors.joining(" ")),
                 "@FOLDER@", Shell.quoted(subfolder));
         String hook = Pattern.compile("@[A-Z]+@")

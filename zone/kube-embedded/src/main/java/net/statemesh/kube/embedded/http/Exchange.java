@@ -226,8 +226,8 @@ public final class Exchange {
         }
         if (response.content().readableBytes() > HttpServer.WRITE_HIGH_WATER_BYTES) {
             // An unread response stays in memory, so set a deadline.
-            var deadline =
-                    channel.eventLoop().schedule(this::closeChannel, HttpLimits.REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var deadline = channel.eventLoop()
+                    .schedule(this::closeChannel, HttpLimits.REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             sent.addListener(done -> deadline.cancel(false));
         }
     }

@@ -22,6 +22,7 @@ final class HttpLimits {
     static final int MAX_IN_FLIGHT = 64;
     /** Requests queued for an in-flight slot. Further ones get 429. */
     static final int MAX_WAITING = 4096;
+
     static final int MAX_BODY_BYTES_HELD = 32 << 20;
 
     /**

@@ -43,7 +43,8 @@ final class BudgetedDeletion implements ResourceService.Deletion {
         if (call.dryRun() || !options.path("dryRun").isEmpty()) {
             budgets.take(pod(call), true);
         } else {
-            options.putObject("preconditions").put("uid", Meta.uid(chargeAndMark(call).tree()));
+            options.putObject("preconditions")
+                    .put("uid", Meta.uid(chargeAndMark(call).tree()));
             deletion.delete(call, options);
         }
     }

@@ -68,7 +68,8 @@ final class KubeletDocument extends SimpleChannelInboundHandler<FullHttpResponse
         return result;
     }
 
-    private static void sendRequest(Channel connected, KubeletAddress kubelet, String target, CompletableFuture<Page> result) {
+    private static void sendRequest(
+            Channel connected, KubeletAddress kubelet, String target, CompletableFuture<Page> result) {
         connected
                 .pipeline()
                 .addLast(new HttpClientCodec())

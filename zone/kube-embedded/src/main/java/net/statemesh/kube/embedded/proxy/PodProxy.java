@@ -70,7 +70,9 @@ public final class PodProxy implements ResourceService.Subresource {
         FullHttpRequest request = request(call.http(), path, host);
         if (!open.tryAcquire()) {
             throw ApiException.of(
-                    429, "TooManyRequests", MAX_OPEN + " requests are already being proxied to pods, please try again later");
+                    429,
+                    "TooManyRequests",
+                    MAX_OPEN + " requests are already being proxied to pods, please try again later");
         }
         ProxyResponseHandler answer = new ProxyResponseHandler(call, path, host);
         ChannelFuture connecting = Connections.open(call.exchange().channel().eventLoop(), pod, channel -> {

@@ -88,7 +88,8 @@ public final class QuotaAdmission implements Admission.WriteStep {
         }
         Map<String, String> hard = hard(quota, type.id());
         List<String> missing = hard.keySet().stream()
-                .filter(name -> before == null && of(more, name).signum() == 0 && !Usage.everyContainerSpecifies(tree, name))
+                .filter(name ->
+                        before == null && of(more, name).signum() == 0 && !Usage.everyContainerSpecifies(tree, name))
                 .toList();
         if (!missing.isEmpty()) {
             throw refused(

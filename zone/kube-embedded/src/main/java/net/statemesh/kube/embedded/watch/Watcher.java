@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Watcher implements ChangeListener {
     /** The queue limits are checked on each new event after {@link #start}. */
     static final int MAX_WAITING_EVENTS = 2_000;
+
     static final int MAX_WAITING_BYTES = 8 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Watcher.class);

@@ -62,8 +62,7 @@ final class RollbackRule {
     /** Returns the time until the next timeout, or null if none is pending. */
     @Nullable
     Duration recheckAfter() {
-        Instant graceUntil =
-                status.failure() == null || !hasTrouble(NEVER_STARTED) ? null : graceEnd(status.failure());
+        Instant graceUntil = status.failure() == null || !hasTrouble(NEVER_STARTED) ? null : graceEnd(status.failure());
         return Stream.of(Optional.of(deadline()), Optional.ofNullable(graceUntil))
                 .flatMap(Optional::stream)
                 .map(end -> Duration.between(seen.now(), end))

@@ -15,6 +15,7 @@ import net.statemesh.api.node.NodeLife;
 public final class Roster {
     /** A replica that fails sooner than this after its creation is replaced only after a pause. */
     static final Duration SHORT_LIVED = Duration.ofSeconds(10);
+
     static final Duration SHORT_LIVED_PAUSE = Duration.ofSeconds(10);
 
     private final List<Replica> replicas;

@@ -75,8 +75,7 @@ public final class ProjectSummary {
                         unwalled.isEmpty() ? Reason.POLICIES_ENFORCED : Reason.DATAPATH_ABSENT,
                         unwalled.isEmpty()
                                 ? null
-                                : "network policies exist, but StateMesh does not enforce them on "
-                                        + namedNodes());
+                                : "network policies exist, but StateMesh does not enforce them on " + namedNodes());
         return new ProjectStatus(
                 phase, Objects.requireNonNullElse(project.getMetadata().getGeneration(), 0L), usage, conditions.list());
     }
