@@ -20,4 +20,10 @@ class FreePortsTest {
                     .doesNotContain(FreePorts.one());
         }
     }
+
+    /** The kernel once gave such a port to an outgoing connection, and a zone's router could then not start. */
+    @Test
+    void portsAreBelowThoseOfOutgoingConnections() {
+        assertThat(FreePorts.several(200)).allMatch(port -> port > 1024 && port < 32_768);
+    }
 }
