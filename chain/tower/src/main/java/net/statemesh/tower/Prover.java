@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Computes proofs on one low-priority thread, which keeps working while the chain is unreachable. */
+/** Computes proofs on one thread, which keeps working while the chain is unreachable. Long proofs run at a low priority. */
 final class Prover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
 
@@ -22,19 +22,29 @@ final class Prover implements AutoCloseable {
      */
     private static final int NICENESS = 10;
 
+    /**
+     * A proof of up to this many squarings, as on a development chain, takes too little CPU time to displace other work. At a low
+     * priority on a busy machine, it would still miss its short slot.
+     */
+    static final long MAX_SHORT_PROOF_SQUARINGS = 100_000;
+
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().name("prover").factory());
     private final TowerFolder folder;
     private volatile @Nullable TowerTask wanted;
+    private boolean isLowPriority;
 
     Prover(TowerFolder folder) {
         this.folder = folder;
-        thread.execute(Prover::lowerPriority);
     }
 
     /** Starts a proof and cancels work on any other task. */
     Future<byte[]> begin(TowerTask task) {
         wanted = task;
+        if (!isLowPriority && task.statement().squarings() > MAX_SHORT_PROOF_SQUARINGS) {
+            isLowPriority = true;
+            thread.execute(Prover::lowerPriority);
+        }
         return thread.submit(new ProofWork(folder, task, () -> task.equals(wanted))::proof);
     }
 
