@@ -8,9 +8,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import net.statemesh.api.SystemNames;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cluster.etcd.EtcdClient;
 import net.statemesh.launcher.billing.LedgerDatabase;
@@ -92,7 +92,7 @@ public final class ControlBackup {
 
     private void warnOfMissingLedger(ControlMachine machine, EtcdClient etcd) throws IOException {
         if (!BillingRecord.isIn(machine.folder())
-                && etcd.keysBelow("/registry/configmaps/" + SystemNames.NAMESPACE + "/")
+                && etcd.keysBelow("/registry/configmaps/" + PriceList.NAMESPACE + "/")
                         .contains(BillingNames.CONFIG_MAP)) {
             report("warning: it will not contain the ledger; take backups on the control machine that runs billing");
         }
