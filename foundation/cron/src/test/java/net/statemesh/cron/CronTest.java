@@ -61,7 +61,7 @@ class CronTest {
             0 0 L * *      | its day of the month is 'L'
             0 0 1 foo *    | a name like jan
             0 0 * * 8      | its day of the week is '8'
-            @reboot        | none of @hourly
+            @reboot        | not one of @hourly
             @every 0s      | not a duration
             @every soon    | not a duration
             """)

@@ -61,7 +61,7 @@ public record PodTrouble(String pod, String container, String reason, String wor
                     pod,
                     container,
                     lasting ? reason : "",
-                    "container " + container + " exited with code "
+                    "container " + container + " terminated with exit code "
                             + ended.path("exitCode").asInt() + " ("
                             + ended.path("reason").asText() + ")"));
         }

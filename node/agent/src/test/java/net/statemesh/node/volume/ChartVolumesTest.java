@@ -56,7 +56,7 @@ class ChartVolumesTest {
         assertThat(HostPaths.reach(new HostPathVolumeSource(path, "DirectoryOrCreate")))
                 .isDirectory();
         assertThatThrownBy(() -> HostPaths.reach(new HostPathVolumeSource(path, "FileOrCreate")))
-                .hasMessageContaining("something else");
+                .hasMessageContaining("a different file type");
     }
 
     @Test

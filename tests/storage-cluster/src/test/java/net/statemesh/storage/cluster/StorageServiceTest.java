@@ -320,7 +320,7 @@ class StorageServiceTest {
         long replaced = zone.state(id).term().attachment();
         AttachedVolume second = other.attach(id, new VolumeKey(key), 7, false);
         eventually().until(() -> second.obstacle().equals("is in use on node-4"));
-        assertThatThrownBy(() -> zone.attach(1, id, VolumeKey.generate())).hasMessageContaining("has another key");
+        assertThatThrownBy(() -> zone.attach(1, id, VolumeKey.generate())).hasMessageContaining("a different key");
 
         volume.close();
         volume = second.awaitReady(LoopbackZone.PATIENCE);
