@@ -7,7 +7,8 @@ programs=$work/cluster/bin
 administrator=$work/cluster/admin.kubeconfig
 processes=()
 
-kubernetes() { "$root/tests/contract/kubernetes/kubernetes" "$@" --folder "$work/cluster"; }
+# The operator joins the oldest supported version, unless STATEMESH_KUBERNETES names another.
+kubernetes() { STATEMESH_KUBERNETES=${STATEMESH_KUBERNETES:-1.20} "$root/tests/contract/kubernetes/kubernetes" "$@" --folder "$work/cluster"; }
 kubectl() { "$programs/kubectl" --kubeconfig="$administrator" --cache-dir="$work/kubectl" "$@"; }
 statemesh() { "$product/bin/statemesh" "$@" --data "$work/zone"; }
 

@@ -8,39 +8,60 @@ import java.util.stream.Stream;
  * A person who types commands.
  *
  * @param folder holds the person's {@code kubeconfig} and the zone's {@code ca.crt}
+ * @param program the {@code statemesh} executable that the person uses
  */
-record Actor(Path home, Path folder) {
-    Shell shell() {
+public record Actor(Path home, Path folder, String program) {
+    Actor(Path home, Path folder) {
+        this(home, folder, Shell.statemesh());
+    }
+
+    public Shell shell() {
         return new Shell()
                 .with("HOME", home.toString())
                 .with("STATEMESH_DATA", folder.toString())
                 .with("KUBECONFIG", kubeconfig().toString());
     }
 
-    Path kubeconfig() {
+    public Path kubeconfig() {
         return folder.resolve("kubeconfig");
     }
 
-    Shell.Result statemesh(String... arguments) {
-        return run(Shell.statemesh(), arguments);
+    public Shell.Result statemesh(String... arguments) {
+        return run(program, arguments);
     }
 
-    Shell.Result kubectl(String... arguments) {
+    public Shell.Result kubectl(String... arguments) {
         return run("kubectl", arguments);
     }
 
+    /** Requests a URL with curl, which trusts the zone's public CA. */
+    public Shell.Result curl(String url, String... options) {
+        Stream<String> usual =
+                Stream.of("-sS", "--max-time", "10", "--cacert", authority().toString());
+        return run(
+                "curl",
+                Stream.of(usual, Stream.of(options), Stream.of(url))
+                        .flatMap(words -> words)
+                        .toArray(String[]::new));
+    }
+
+    /** Returns the certificate of the zone's public CA. */
+    public Path authority() {
+        return folder.resolve("ca.crt");
+    }
+
     /** Runs a script as root in a machine of {@code up --engine kubernetes}. */
-    Shell.Result on(String machine, String script) {
+    public Shell.Result on(String machine, String script) {
         return statemesh("dev", "node", "exec", machine, "--", "sh", "-c", script);
     }
 
     /** The output of a {@code statemesh} command that must succeed. */
-    String ok(String... arguments) {
+    public String ok(String... arguments) {
         return statemesh(arguments).succeeded();
     }
 
-    private Shell.Result run(String program, String... arguments) {
+    public Shell.Result run(String command, String... arguments) {
         return shell().run(
-                        Stream.concat(Stream.of(program), Stream.of(arguments)).toList());
+                        Stream.concat(Stream.of(command), Stream.of(arguments)).toList());
     }
 }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +35,6 @@ abstract class ApplicationLife extends ZoneSubject<Zone> {
     }
 
     @Test
-    @Tag(Tiers.SMOKE)
     void applicationIsDeployedReachedAtOnceScaledAndDeleted() {
         JsonNode result = zone.statemesh(
                         "deploy", "stall", "--path", site(files, "<h1>first</h1>"), "--replicas", "2", "-o", "json")

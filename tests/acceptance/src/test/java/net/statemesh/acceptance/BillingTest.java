@@ -18,7 +18,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** A project's owner pays for workloads in a local zone. Periods last a minute, so the tests build on each other. */
 @Tag("acceptance")
-@Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BillingTest extends ZoneSubjects<EmbeddedZone> {
     @Override

@@ -21,13 +21,11 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dollars enter from anvil, pay for an application in a real zone, and leave again. The customer never has MESH. */
 @Tag("acceptance")
-@Order(2)
 class BridgeTest extends ZoneSubjects<EmbeddedZone> {
     private static final long DOLLAR = 1_000_000;
     private static final int TOP_UPS = 10;

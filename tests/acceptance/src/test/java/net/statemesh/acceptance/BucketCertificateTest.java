@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** In a zone with a public CA, S3 clients need no other CA in either addressing style. */
 @Tag("acceptance")
-@Tag("long")
 class BucketCertificateTest {
     @Test
     @Timeout(900)

@@ -12,42 +12,42 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Third-party S3 clients with nothing but the variables that {@code buckets keys --show} prints. */
-record BucketClient(Zone zone, Map<String, String> variables) {
+public record BucketClient(Actor owner, Map<String, String> variables) {
     private static final String BOTO = Path.of(
                     System.getProperty("statemesh.root", "."), "tests/acceptance/src/test/resources/buckets/client.py")
             .toString();
 
-    static BucketClient of(Zone zone, String project, String bucket, String key) {
+    public static BucketClient of(Actor owner, String project, String bucket, String key) {
         Map<String, String> variables = new TreeMap<>(Map.of("AWS_EC2_METADATA_DISABLED", "true"));
-        zone.statemesh("buckets", "keys", bucket, "--show", key, "--project", project, "-o", "json")
+        owner.statemesh("buckets", "keys", bucket, "--show", key, "--project", project, "-o", "json")
                 .json()
                 .forEachEntry((name, value) -> variables.put(name, value.asText()));
         assertThat(variables.get("AWS_ENDPOINT_URL_S3")).contains(".localhost:");
-        return new BucketClient(zone, variables);
+        return new BucketClient(owner, variables);
     }
 
-    BucketClient with(String variable, String value) {
+    public BucketClient with(String variable, String value) {
         Map<String, String> changed = new TreeMap<>(variables);
         changed.put(variable, value);
-        return new BucketClient(zone, changed);
+        return new BucketClient(owner, changed);
     }
 
-    String endpoint() {
+    public String endpoint() {
         return variables.get("AWS_ENDPOINT_URL_S3");
     }
 
-    String authority() {
+    public String authority() {
         return variables.get("AWS_CA_BUNDLE");
     }
 
-    Shell.Result run(String... command) {
-        Shell shell = zone.shell();
+    public Shell.Result run(String... command) {
+        Shell shell = owner.shell();
         variables.forEach(shell::with);
         return shell.run(command);
     }
 
     /** Older releases of the AWS CLI do not read the endpoint from the environment. */
-    Shell.Result aws(String... arguments) {
+    public Shell.Result aws(String... arguments) {
         return run(concat(Stream.of("aws", "--endpoint-url", endpoint()), arguments));
     }
 

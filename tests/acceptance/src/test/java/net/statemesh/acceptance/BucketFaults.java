@@ -25,7 +25,7 @@ abstract class BucketFaults extends ZoneSubject<EmbeddedZone> {
     @Test
     void noAcknowledgedObjectIsLostOrPartial() throws IOException {
         ok("buckets", "create", "ledger", "--timeout", "9m");
-        BucketClient client = BucketClient.of(zone, "default", "ledger", "default");
+        BucketClient client = BucketClient.of(zone.owner(), "default", "ledger", "default");
         Path journal = Files.createFile(zone.home().resolve("acknowledged"));
         try (Companion _ = client.load(journal)) {
             awaitWrites(journal);

@@ -31,7 +31,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
     @BeforeAll
     void ownerCreatesTheFirstBucketOfTheZone() throws IOException {
         ok("buckets", "create", "photos", "--timeout", "9m");
-        photos = BucketClient.of(zone, "default", "photos", "default");
+        photos = BucketClient.of(zone.owner(), "default", "photos", "default");
         files = Files.createDirectory(zone.home().resolve("files"));
         byte[] large = new byte[9 << 20];
         new Random(1).nextBytes(large);
@@ -111,7 +111,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
     void anotherProjectsKeyGetsNothing() {
         zone.createProject("neighbour");
         ok("buckets", "create", "photos", "--project", "neighbour");
-        BucketClient neighbour = BucketClient.of(zone, "neighbour", "photos", "default");
+        BucketClient neighbour = BucketClient.of(zone.owner(), "neighbour", "photos", "default");
 
         assertThat(neighbour.aws("s3", "ls", "s3://photos", "--recursive").out())
                 .isEmpty();
@@ -139,8 +139,8 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
         List<String> server = Replicas.containers(zone, SERVER);
         ok("buckets", "create", "small", "--quota", "1Mi");
         ok("buckets", "keys", "small", "--create", "reader", "--permission", "read-only");
-        BucketClient writer = BucketClient.of(zone, "default", "small", "default");
-        BucketClient reader = BucketClient.of(zone, "default", "small", "reader");
+        BucketClient writer = BucketClient.of(zone.owner(), "default", "small", "default");
+        BucketClient reader = BucketClient.of(zone.owner(), "default", "small", "reader");
 
         writer.aws("s3", "cp", note, "s3://small").succeeded();
         assertThat(writer.aws("s3", "cp", files.resolve("large.bin").toString(), "s3://small")

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** Buckets on the embedded API server, in a zone with billing. */
 @Tag("acceptance")
-@Tag("long")
 class BucketTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
@@ -40,7 +39,7 @@ class BucketTest extends ZoneSubjects<EmbeddedZone> {
         void bucketsReturnFromABackupOfTheirVolume() {
             zone.createProject("archive");
             ok("buckets", "create", "papers", "--project", "archive");
-            BucketClient.of(zone, "archive", "papers", "default")
+            BucketClient.of(zone.owner(), "archive", "papers", "default")
                     .aws("s3", "cp", files.resolve("note.txt").toString(), "s3://papers")
                     .succeeded();
             volumes("backup", SERVER, "--to", "s3://photos/archive", "--project", "archive")
@@ -53,7 +52,7 @@ class BucketTest extends ZoneSubjects<EmbeddedZone> {
             volumes("restore", SERVER, "--backup", "s3://photos/archive", "--project", "archive")
                     .succeeded();
             ok("buckets", "create", "papers", "--project", "archive");
-            assertThat(BucketClient.of(zone, "archive", "papers", "default")
+            assertThat(BucketClient.of(zone.owner(), "archive", "papers", "default")
                             .aws("s3", "cp", "s3://papers/note.txt", "-")
                             .succeeded())
                     .isEqualTo("a note");

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * A shell script beside the tests, in a session of its own. Its standard input ends when it is closed, and also when the tests end in
  * any other way, so that what it does last is done whatever happened.
  */
-final class Companion implements AutoCloseable {
+public final class Companion implements AutoCloseable {
     private static final int STOP_SECONDS = 120;
 
     /** Runs the command until the end; its exit code is nobody's concern. */
@@ -29,7 +29,7 @@ final class Companion implements AutoCloseable {
     }
 
     /** A process that gets SIGKILL at the end. */
-    static Companion process(Path log, String... command) {
+    public static Companion process(Path log, String... command) {
         return script(log, PROCESS, command);
     }
 
@@ -66,7 +66,7 @@ final class Companion implements AutoCloseable {
     }
 
     /** Where it prints to. */
-    Path log() {
+    public Path log() {
         return log;
     }
 

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** The console in headless Chromium. The scenarios are in {@code clients/console/src/test/web/browser}, and build on the first one. */
 @Tag("acceptance")
-@Order(2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
     @Override
@@ -56,7 +55,6 @@ class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
 
     @Test
     @Order(6)
-    @Tag("long")
     void pagesStaySmallWithMuchData() {
         browse("speed").lines().filter(line -> line.contains("console-")).forEach(System.out::println);
     }

@@ -12,12 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Follows a zone through the loss of one control machine, of its control plane, and of all control machines. */
-@Tag("kubernetes")
 @Tag("machines")
-@Isolated("three control machines and two nodes need both CPUs of a small machine")
 class ControlMachinesTest {
     private static final String CREATE =
             "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"

@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** The chain's own record of elections, as any client of its RPC reads it. Unlike {@code towers}, it says the same whenever one looks. */
-final class ElectionLog {
+public final class ElectionLog {
     private static final String EVENT = "NodeSetElected(bytes32,uint32,string,address[])";
     private static final int WORD_BYTES = 32;
 
     private final Zone zone;
     private final String rpc;
 
-    ElectionLog(Zone zone) {
+    public ElectionLog(Zone zone) {
         this.zone = zone;
         rpc = zone.admin()
                 .statemesh("chain", "status", "-o", "json")
@@ -26,7 +26,7 @@ final class ElectionLog {
     }
 
     /** The first epoch at whose end so many nodes were elected. */
-    long firstEpochWithNodes(int count) {
+    public long firstEpochWithNodes(int count) {
         String signature = HexFormat.of().formatHex(EVENT.getBytes(StandardCharsets.US_ASCII));
         JsonNode topic = call("web3_sha3", "\"0x" + signature + "\"");
         for (JsonNode log : call("eth_getLogs", "{\"fromBlock\":\"0x0\",\"topics\":[" + topic + "]}")) {

@@ -2,12 +2,10 @@
 package net.statemesh.acceptance;
 
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
-/** A zone as {@code up} starts it without options: the chain says which nodes it uses. Epochs last a minute, so this begins early. */
+/** A zone as {@code up} starts it without options: the chain says which nodes it uses. */
 @Tag("acceptance")
-@Order(1)
 class ElectionTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {

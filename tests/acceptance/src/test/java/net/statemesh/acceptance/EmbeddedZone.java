@@ -26,7 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
 import net.statemesh.machine.FreePorts;
 
 /** A zone of {@code statemesh up}, with a folder, a home and ports of its own. */
-final class EmbeddedZone implements Zone {
+public final class EmbeddedZone implements Zone {
     private static final Duration RESTART = Duration.ofSeconds(60);
     private static final Duration LOOK = Duration.ofSeconds(2);
 
@@ -49,17 +49,46 @@ final class EmbeddedZone implements Zone {
     private Consumer<String> beforeNodeStart = _ -> {};
     private final Set<Long> endedByTest = ConcurrentHashMap.newKeySet();
 
-    EmbeddedZone() {
-        try {
-            home = Files.createTempDirectory("statemesh-acceptance");
-            folder = home.resolve("zone");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private volatile String program = Shell.statemesh();
+    private final boolean isBorrowed;
+
+    public EmbeddedZone() {
+        home = newHome();
+        folder = home.resolve("zone");
+        isBorrowed = false;
         List<Integer> ports = FreePorts.several(2);
         httpsPort = ports.getFirst();
         httpPort = ports.getLast();
         purge = Companion.script(Path.of("/dev/null"), PURGE, Shell.statemesh(), folder.toString(), home.toString());
+    }
+
+    /** Uses a zone that is already running, and leaves it running when it is closed. */
+    public EmbeddedZone(Path running) {
+        JsonNode settings = read(running.resolve("zone.json"));
+        home = newHome();
+        folder = running;
+        isBorrowed = true;
+        httpsPort = settings.path("httpsPort").asInt();
+        httpPort = settings.path("httpPort").asInt();
+        purge = Companion.script(Path.of("/dev/null"), "read -r _; rm -rf \"$1\"", home.toString());
+    }
+
+    private static Path newHome() {
+        try {
+            return Files.createTempDirectory("statemesh-acceptance");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Makes the administrator use the {@code statemesh} executable of another release from now on. */
+    public void useProgram(String statemesh) {
+        program = statemesh;
+    }
+
+    @Override
+    public Actor admin() {
+        return new Actor(home, folder, program);
     }
 
     /** Three nodes of two operators, and the example. Without elections: a node that one test takes away would be in jail for the next. */
@@ -68,7 +97,7 @@ final class EmbeddedZone implements Zone {
     }
 
     /** Adds the options for upstream Kubernetes. Its executables are in the folder {@code statemesh.binaries}, or else are downloaded. */
-    static String[] onKubernetes(String... options) {
+    public static String[] onKubernetes(String... options) {
         List<String> all = new ArrayList<>(List.of(options));
         all.add("--engine=kubernetes");
         Optional.ofNullable(System.getProperty("statemesh.binaries"))
@@ -99,16 +128,16 @@ final class EmbeddedZone implements Zone {
         return home;
     }
 
-    int httpsPort() {
+    public int httpsPort() {
         return httpsPort;
     }
 
-    int httpPort() {
+    public int httpPort() {
         return httpPort;
     }
 
     /** {@code up --detach -o json} with this zone's ports; fails unless it ends ready. Billing is off unless asked for. */
-    JsonNode up(String... more) {
+    public JsonNode up(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "up",
                 "--detach",
@@ -145,7 +174,7 @@ final class EmbeddedZone implements Zone {
         beforeNodeStart = action;
     }
 
-    void stopTower(String node) {
+    public void stopTower(String node) {
         expectExits(("tower-" + node)::equals);
         admin().ok("dev", "node", "stop-tower", node);
     }
@@ -210,14 +239,14 @@ final class EmbeddedZone implements Zone {
     }
 
     /** Ends every process with SIGKILL, the supervisor first, so that it starts none of them again. */
-    void killAll() {
+    public void killAll() {
         signal("supervisor", "-KILL");
         expectExits(component -> true);
         recordedPids().forEach(pid -> shell().run("kill", "-KILL", Long.toString(pid)));
     }
 
     /** Declares that the test is about to end the current processes of these components. Any other exit fails the test. */
-    void expectExits(Predicate<String> components) {
+    public void expectExits(Predicate<String> components) {
         records().stream()
                 .filter(record -> components.test(record.path("name").asText()))
                 .forEach(record -> endedByTest.add(record.path("pid").asLong()));
@@ -247,7 +276,7 @@ final class EmbeddedZone implements Zone {
     }
 
     /** What the names of its control groups and namespaces begin with. */
-    String names() {
+    public String names() {
         return "sm-" + read(folder.resolve("zone.json")).path("network").asInt();
     }
 
@@ -278,7 +307,7 @@ final class EmbeddedZone implements Zone {
     @Override
     public void close() {
         try {
-            if (Files.exists(folder)) {
+            if (!isBorrowed && Files.exists(folder)) {
                 purge(names());
             }
         } catch (IOException e) {

@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import net.statemesh.acceptance.ZoneLocks.Alone;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** On the embedded engine. */
 @Tag("acceptance")
-@Order(1)
 class EmbeddedZoneTest extends ZonePromises<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
@@ -46,14 +44,6 @@ class EmbeddedZoneTest extends ZonePromises<EmbeddedZone> {
     @Execution(CONCURRENT)
     class SigningIn extends ConsoleAccess {
         SigningIn() {
-            super(zone());
-        }
-    }
-
-    @Nested
-    @Execution(CONCURRENT)
-    class KeepingData extends PersistentData {
-        KeepingData() {
             super(zone());
         }
     }

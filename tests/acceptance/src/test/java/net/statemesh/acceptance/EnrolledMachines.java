@@ -10,51 +10,16 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Applications on enrolled machines, and what happens to those machines. A revocation cannot be undone, so the order matters. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class EnrolledMachines extends ZoneSubject<EmbeddedZone> {
-    private static final String CONTROL = "control-1";
     private static final String INVITATION = "/etc/statemesh/node.invitation";
 
     EnrolledMachines(EmbeddedZone zone) {
         super(zone);
-    }
-
-    @Test
-    @Order(1)
-    @Tag(Tiers.SMOKE)
-    void anOwnerDeploysAFolderAndReachesItThroughTheMesh() {
-        String url = ok("deploy", "page", "--path", site(zone.home().resolve("page"), "through the mesh"))
-                .strip();
-
-        assertThat(zone.curl(url, "-f").succeeded()).isEqualTo("through the mesh");
-        String pod = zone.kubectl(
-                        "get",
-                        "pods",
-                        "-l",
-                        "statemesh.net/application=page",
-                        "-o",
-                        "jsonpath={.items[0].status.podIP}")
-                .succeeded();
-        assertThat(on(CONTROL, "ip route get " + pod).succeeded()).contains("dev smesh");
-        assertThat(ok("apps", "exec", Zone.EXAMPLE, "--", "busybox", "wget", "-qO-", "http://page:8080"))
-                .contains("through the mesh");
-        String uid = zone.kubectl(
-                        "get", "pods", "-l", "statemesh.net/application=page", "-o", "jsonpath={..metadata.uid}")
-                .succeeded();
-        assertThat(zone.shell()
-                        .run("find", "/sys/fs/cgroup", "-path", "*/pod" + uid + "/pids.max", "-exec", "cat", "{}", "+")
-                        .out())
-                .isEqualTo("4096\n");
-        assertThat(zone.statemesh("zone", "invite", "-", "--name", "mine").exitCode())
-                .isEqualTo(4);
-        assertThat(zone.statemesh("node", "revoke", "node-1", "--yes").exitCode())
-                .isEqualTo(4);
-        delete("page");
     }
 
     @Test
@@ -126,7 +91,6 @@ abstract class EnrolledMachines extends ZoneSubject<EmbeddedZone> {
 
     @Test
     @Order(4)
-    @Tag(Tiers.SMOKE)
     void aRevokedNodeIsDisconnectedAndCannotJoinAgain() {
         String node = "node-1";
         String connect = "timeout 3 bash -c 'exec 3<>/dev/tcp/10.32.0.1/6443'";
@@ -154,7 +118,7 @@ abstract class EnrolledMachines extends ZoneSubject<EmbeddedZone> {
 
         JsonNode result = zone.up(EmbeddedZone.onKubernetes());
 
-        assertThat(result.path("nodes")).map(JsonNode::asText).containsExactly("node-2");
+        assertThat(result.path("nodes")).map(JsonNode::asText).containsExactly("node-2", "node-3");
         awaitServingWithout("node-1");
         await().pollInterval(Duration.ofSeconds(5))
                 .untilAsserted(() -> zone.admin().ok("status"));

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** A virtual machine as the owner of its project uses it. */
-record GuestMachine(Zone zone, String name, String user) {
+public record GuestMachine(Actor owner, String name, String user) {
     /** Emulation on a busy machine is slow. */
     private static final Duration BOOT_LIMIT = Duration.ofMinutes(15);
 
@@ -21,12 +21,12 @@ record GuestMachine(Zone zone, String name, String user) {
     }
 
     Path key() {
-        return zone.home().resolve("vm-key");
+        return owner.home().resolve("vm-key");
     }
 
-    Shell.Result create(String... options) {
+    public Shell.Result create(String... options) {
         if (Files.notExists(key())) {
-            zone.shell()
+            owner.shell()
                     .run("ssh-keygen", "-qt", "ed25519", "-N", "", "-f", key().toString())
                     .succeeded();
         }
@@ -37,13 +37,13 @@ record GuestMachine(Zone zone, String name, String user) {
     }
 
     Shell.Result run(String verb, String... options) {
-        return zone.statemesh(
+        return owner.statemesh(
                 Stream.concat(Stream.of("vms", verb, name), Stream.of(options)).toArray(String[]::new));
     }
 
     /** Fails if the host key has changed since the first connection. */
-    String ssh(String script) {
-        return zone.statemesh(
+    public String ssh(String script) {
+        return owner.statemesh(
                         "vms",
                         "ssh",
                         user + "@" + name,
@@ -58,28 +58,29 @@ record GuestMachine(Zone zone, String name, String user) {
     }
 
     String knownHostsOption() {
-        return "-oUserKnownHostsFile=" + zone.home().resolve("known_hosts");
+        return "-oUserKnownHostsFile=" + owner.home().resolve("known_hosts");
     }
 
     String bootId() {
         return ssh("cat /proc/sys/kernel/random/boot_id");
     }
 
-    JsonNode status() {
-        return zone.kubectl("get", "virtualmachine", name, "-o", "json").json().path("status");
+    public JsonNode status() {
+        return owner.kubectl("get", "virtualmachine", name, "-o", "json").json().path("status");
     }
 
-    String node() {
+    public String node() {
         return status().path("node").asText();
     }
 
-    String url() {
+    public String url() {
         return status().at("/urls/0").asText();
     }
 
-    void awaitPage(String text) {
+    public void awaitPage(String text) {
         String url = url();
-        await().untilAsserted(() -> assertThat(zone.curl(url, "-f").succeeded()).contains(text));
+        await().untilAsserted(
+                        () -> assertThat(owner.curl(url, "-f").succeeded()).contains(text));
     }
 
     void awaitPhase(String phase) {
@@ -88,7 +89,7 @@ record GuestMachine(Zone zone, String name, String user) {
 
     /** Sends a line to the serial console. */
     void type(String line) {
-        zone.shell()
+        owner.shell()
                 .run("sh", "-c", "echo \"$2\" | \"$0\" vms console \"$1\"", Shell.statemesh(), name, line)
                 .succeeded();
     }

@@ -9,12 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Joins a node that has its own kernel, and therefore WireGuard in that kernel and cgroup v2. Only the node runs in QEMU. */
-@Tag("kubernetes")
 @Tag("machines")
-@Isolated("an emulated machine needs a whole CPU")
 class GuestNodeTest {
     @Test
     @Timeout(3600)

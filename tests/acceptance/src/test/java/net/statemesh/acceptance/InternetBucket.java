@@ -10,18 +10,20 @@ import java.util.List;
 import java.util.UUID;
 
 /** A customer's own bucket outside the zone, on SeaweedFS. */
-final class InternetBucket implements AutoCloseable {
-    static final String KEY = "customer-key";
+public final class InternetBucket implements AutoCloseable {
+    public static final String KEY = "customer-key";
 
     /** Requests are bound to this interface, so that none takes the default route when the namespace is missing. */
     private final String link = "sm-s3-" + UUID.randomUUID().toString().substring(0, 8);
 
     private final String endpoint;
+    private final Path authority;
     private final Companion server;
 
     /** @param prefix the first three bytes of an address range for documentation, which no other test uses */
-    InternetBucket(Path folder, String prefix) {
+    public InternetBucket(Path folder, String prefix) {
         endpoint = "http://" + prefix + ".2:8333";
+        authority = folder.resolve("seaweedfs/tls.crt");
         String script = Path.of(System.getProperty("statemesh.root", "."), "tests/acceptance/internet-bucket")
                 .toString();
         server = Companion.script(
@@ -39,8 +41,17 @@ final class InternetBucket implements AutoCloseable {
                 .untilAsserted(() -> request("", "-X", "PUT"));
     }
 
-    String url(String folder) {
+    public String url(String folder) {
         return endpoint + "/customer" + folder;
+    }
+
+    /** Returns an HTTPS URL, for clients that trust {@link #authority}. */
+    public String secureUrl(String folder) {
+        return url(folder).replace("http:", "https:").replace(":8333", ":8443");
+    }
+
+    public Path authority() {
+        return authority;
     }
 
     void put(String key, String content) {
@@ -48,7 +59,7 @@ final class InternetBucket implements AutoCloseable {
     }
 
     /** Returns the XML listing of the objects. */
-    String listing() {
+    public String listing() {
         return request("");
     }
 

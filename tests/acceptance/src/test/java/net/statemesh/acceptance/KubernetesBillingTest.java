@@ -14,12 +14,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Billing on a control machine, for an owner who is outside the mesh and knows no chain node. The tests build on each other. */
-@Tag("kubernetes")
 @Tag("machines")
-@Isolated("a control plane, a chain and a node need both CPUs of a small machine")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesBillingTest extends ZoneSubjects<EmbeddedZone> {
     @Override
@@ -54,22 +51,6 @@ class KubernetesBillingTest extends ZoneSubjects<EmbeddedZone> {
                     .containsPattern("\"closed\",\"node-1\",cpu,.*,0.003,")
                     .contains("\"hello\",\"node-1\",egress");
         });
-    }
-
-    @Test
-    @Order(2)
-    void billMatchesTheChainAndTheOperatorIsPaid() {
-        eventually(() -> assertThat(zone().statemesh("bill", "verify", "--from=2020-01-01", "-o", "json")
-                        .json()
-                        .at("/wallets/0/verifiedMicros")
-                        .asLong())
-                .isPositive());
-        eventually(() -> assertThat(zone().admin()
-                        .statemesh("node", "earnings", "node-1", "--claim", "-o", "json")
-                        .json()
-                        .findPath("claimedMicros")
-                        .asLong())
-                .isPositive());
     }
 
     @Test

@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A zone of {@code up --engine kubernetes}, as a project's owner, an operator and the administrator use it.
  */
-@Tag("kubernetes")
 @Tag("machines")
-@Isolated("a control plane and two nodes need both CPUs of a small machine")
 class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=2", "--no-elections"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--no-elections"));
+    }
+
+    @BeforeAll
+    void enableVirtualMachines() {
+        zone().admin().ok("vms", "enable");
     }
 
     @Nested
@@ -27,6 +31,34 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     @Nested
+    @Order(2)
+    class Builds extends ZoneBuilds {
+        Builds() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Order(3)
+    class VirtualMachines extends TinyVmLife {
+        VirtualMachines() {
+            super(zone());
+        }
+
+        @Override
+        List<Runnable> componentRestarts(String node) {
+            return List.of(restart(node, "storage"), restart(node, "kubelet"), restart("control-1", "zone-master"));
+        }
+
+        private Runnable restart(String machine, String service) {
+            return () -> zone.admin()
+                    .on(machine, "statemesh host stop %1$s && statemesh host start %1$s".formatted(service))
+                    .succeeded();
+        }
+    }
+
+    @Nested
+    @Order(4)
     class Machines extends EnrolledMachines {
         Machines() {
             super(zone());

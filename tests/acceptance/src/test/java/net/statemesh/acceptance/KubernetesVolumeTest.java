@@ -8,16 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** StateMesh's own storage under real kubelets. The zone leaves the cluster with volumes still mounted. */
 @Tag("kubernetes")
-@Isolated("two clusters that start at once starve each other's requests on two processors")
-@Order(1)
 class KubernetesVolumeTest extends ZoneSubjects<KubernetesZone> {
     private static final String[] OPTIONS = {"--storage", "--near-buckets", "--timeout", "600"};
 

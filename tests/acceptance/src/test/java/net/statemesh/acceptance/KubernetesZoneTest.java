@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On a real Kubernetes. */
 @Tag("kubernetes")
-@Order(1)
 class KubernetesZoneTest extends ZonePromises<KubernetesZone> {
     @Override
     KubernetesZone start() {

@@ -51,7 +51,7 @@ abstract class LastingDatabase extends ZoneSubject<EmbeddedZone> {
         assertThat(shell(SUMS)).isEqualTo(sums);
         awaitPhase("Degraded");
         assertThat(zone.admin().statemesh("doctor").out())
-                .contains("2/3 copies", "the copy on " + first + " is missing");
+                .contains("2/3 replicas", "the replica on " + first + " is missing");
         zone.startNode(first);
         awaitPhase("Healthy");
 

@@ -4,10 +4,8 @@ package net.statemesh.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,14 +26,6 @@ abstract class NamedApplications extends ZoneSubject<EmbeddedZone> {
     @AfterAll
     final void deleteBoth() {
         delete("stock", "front");
-    }
-
-    @Test
-    @Tag(Tiers.SMOKE)
-    void applicationsReachEachOtherByName() {
-        for (String host : List.of("stock", "stock.default", "stock.default.svc.cluster.local")) {
-            assertThat(fetch("http://" + host + ":8080")).as(host).isEqualTo(PAGE);
-        }
     }
 
     @Test

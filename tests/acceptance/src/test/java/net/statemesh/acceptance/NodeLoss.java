@@ -9,7 +9,6 @@ import java.util.List;
 import net.statemesh.load.SteadyRequests;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node without power is replaced and missed by nobody, under a steady stream of requests. */
@@ -31,7 +30,6 @@ abstract class NodeLoss extends ZoneSubject<Zone> {
     }
 
     @Test
-    @Tag(Tiers.SMOKE)
     void replicasOfANodeWithoutPowerServeElsewhereAndTheNodeComesBackClean() throws InterruptedException {
         String node = zone.nodes().get(1);
         List<String> before = Replicas.names(zone, Zone.EXAMPLE);

@@ -4,7 +4,7 @@ package net.statemesh.acceptance;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** What is away for a while and comes back, on the embedded engine. */
+/** Processes and links of a zone on the embedded engine are frozen, killed or cut, and come back. */
 @Tag("acceptance")
 class OutageTest extends ZoneSubjects<EmbeddedZone> {
     @Override
@@ -22,6 +22,27 @@ class OutageTest extends ZoneSubjects<EmbeddedZone> {
     @Nested
     class OfLinks extends LinkOutage {
         OfLinks() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    class KillingProcesses extends ProcessDeath {
+        KillingProcesses() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    class KillingTheValidator extends ChainDeath {
+        KillingTheValidator() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    class BesideAnotherMaster extends StandbyMaster {
+        BesideAnotherMaster() {
             super(zone());
         }
     }

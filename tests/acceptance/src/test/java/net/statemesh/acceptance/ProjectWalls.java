@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +42,6 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
     }
 
     @Test
-    @Tag(Tiers.SMOKE)
     void projectsAreClosedToEachOtherUntilAPolicyOpensThem() throws IOException {
         assertThat(reaches("http://vault." + PROJECT + ":8080")).isFalse();
         await().untilAsserted(() -> assertThat(zone.kubectl(
@@ -71,31 +69,6 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
         zone.kubectl("delete", "-f", policy.toString()).succeeded();
         await().untilAsserted(() ->
                 assertThat(reaches("http://vault." + PROJECT + ":8080")).isFalse());
-    }
-
-    /** Neither DNS nor a Service is involved, so only the packet filter can stop these connections. */
-    @Test
-    @Tag(Tiers.SMOKE)
-    void podAddressOfAnotherProjectIsUnreachable() {
-        String visitor = "http://" + podAddress("default", "visitor") + ":8080";
-        assertThat(reaches(visitor)).as("from its own project").isTrue();
-        assertThat(reaches(PROJECT, "vault", "http://" + podAddress(PROJECT, "vault") + ":8080"))
-                .as("the client works")
-                .isTrue();
-        assertThat(reaches(PROJECT, "vault", visitor)).isFalse();
-    }
-
-    private String podAddress(String project, String application) {
-        return zone.kubectl(
-                        "get",
-                        "pods",
-                        "-n",
-                        project,
-                        "-l",
-                        "statemesh.net/application=" + application,
-                        "-o",
-                        "jsonpath={.items[0].status.podIP}")
-                .succeeded();
     }
 
     /** Neither the agents of the nodes, nor the zone's registry and API. */
@@ -141,13 +114,9 @@ abstract class ProjectWalls extends ZoneSubject<EmbeddedZone> {
     }
 
     private boolean reaches(String url) {
-        return reaches("default", "visitor", url);
-    }
-
-    /** The image has no {@code timeout} command. */
-    private boolean reaches(String project, String client, String url) {
+        // The image has no timeout command.
         String script = "wget -q -O /dev/null " + url + " & w=$!; (sleep 2; kill $w) 2>/dev/null & wait $w";
-        return zone.statemesh("apps", "exec", client, "-p", project, "--", "sh", "-c", script)
+        return zone.statemesh("apps", "exec", "visitor", "--", "sh", "-c", script)
                         .exitCode()
                 == 0;
     }

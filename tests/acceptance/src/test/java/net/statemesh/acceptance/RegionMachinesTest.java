@@ -12,12 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two zones of {@code zone create --region} on a newly founded chain. Machine N is the control machine of zone eu-N. */
-@Tag("kubernetes")
 @Tag("machines")
-@Isolated("two control planes need both CPUs of a small machine")
 class RegionMachinesTest {
     private static final String CHAIN = "192.0.2.1:9545";
     private static final List<Integer> ZONES = List.of(1, 2);

@@ -252,7 +252,7 @@ class RegionTest {
         for (Actor actor : List.of(first, second)) {
             afterAPeriod()
                     .untilAsserted(() ->
-                            assertThat(actor.statemesh("towers").err()).containsPattern(" 1 of \\d+ seats taken"));
+                            assertThat(actor.statemesh("towers").err()).containsPattern(" 1 of \\d+ nodes elected"));
         }
     }
 

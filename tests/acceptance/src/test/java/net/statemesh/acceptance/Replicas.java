@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The pods of a zone, and what is told of its objects, as kubectl shows them. */
-final class Replicas {
+public final class Replicas {
     private Replicas() {}
 
     /** Container ids and restart counts of all replicas: the same list means that nothing was touched. */
@@ -16,7 +16,11 @@ final class Replicas {
 
     /** The same of one application. */
     static List<String> containers(Zone zone, String application) {
-        return containers(pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application));
+        return containers(zone.owner(), application);
+    }
+
+    public static List<String> containers(Actor owner, String application) {
+        return containers(replicas(owner, application));
     }
 
     private static List<String> containers(Stream<JsonNode> pods) {
@@ -38,7 +42,11 @@ final class Replicas {
 
     /** Nodes of the ready replicas of an application, one for each. */
     static List<String> readyOn(Zone zone, String application) {
-        return pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application)
+        return readyOn(zone.owner(), application);
+    }
+
+    public static List<String> readyOn(Actor owner, String application) {
+        return replicas(owner, application)
                 .filter(Replicas::isReady)
                 .map(pod -> pod.path("spec").path("nodeName").asText())
                 .sorted()
@@ -46,10 +54,7 @@ final class Replicas {
     }
 
     static List<String> names(Zone zone, String application) {
-        return pods(zone.owner(), "-n", "default", "-l", "statemesh.net/application=" + application)
-                .map(Replicas::name)
-                .sorted()
-                .toList();
+        return replicas(zone.owner(), application).map(Replicas::name).sorted().toList();
     }
 
     /** Messages of the events that an object has with this reason. */
@@ -77,6 +82,15 @@ final class Replicas {
 
     private static String name(JsonNode pod) {
         return pod.path("metadata").path("name").asText();
+    }
+
+    /** Returns the ready replicas of an application in the owner's project. */
+    public static List<JsonNode> ready(Actor owner, String application) {
+        return replicas(owner, application).filter(Replicas::isReady).toList();
+    }
+
+    private static Stream<JsonNode> replicas(Actor owner, String application) {
+        return pods(owner, "-l", "statemesh.net/application=" + application);
     }
 
     private static Stream<JsonNode> pods(Actor actor, String... which) {

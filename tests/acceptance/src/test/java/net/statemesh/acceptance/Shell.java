@@ -15,7 +15,7 @@ import java.util.Map;
 import net.statemesh.machine.SystemProgram;
 
 /** Commands as a user types them: the product is used from outside only. */
-final class Shell {
+public final class Shell {
     /** More than any command waits by itself: what it says then is what a failing test has to show. */
     private static final Duration LIMIT = Duration.ofMinutes(10);
     /** Logs are read whole. */
@@ -26,25 +26,25 @@ final class Shell {
     private final Map<String, String> environment = new HashMap<>();
 
     /** What a command printed, and how it ended. */
-    record Result(int exitCode, String out, String err) {
+    public record Result(int exitCode, String out, String err) {
         /** For the message of a failing assertion. */
-        String all() {
+        public String all() {
             return "exit " + exitCode + "\n" + out + "\n" + err;
         }
 
         /** What it printed; fails unless it succeeded. */
-        String succeeded() {
+        public String succeeded() {
             assertThat(exitCode).as(all()).isZero();
             return out;
         }
 
         /** What it printed, as JSON; fails unless it succeeded. */
-        JsonNode json() {
+        public JsonNode json() {
             return Shell.json(succeeded());
         }
     }
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
         } catch (IOException e) {
@@ -52,21 +52,21 @@ final class Shell {
         }
     }
 
-    Shell with(String variable, String value) {
+    public Shell with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
 
     /** The launcher of this repository. */
-    static String statemesh() {
+    public static String statemesh() {
         return Path.of(System.getProperty("statemesh.root", "."), "statemesh").toString();
     }
 
-    Result run(String... command) {
+    public Result run(String... command) {
         return run(List.of(command));
     }
 
-    Result run(List<String> command) {
+    public Result run(List<String> command) {
         try {
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")));

@@ -123,7 +123,7 @@ abstract class TinyVmLife extends VmGuarantees {
     @Test
     @Order(7)
     void rejectedInputLeavesNothingBehind() throws IOException {
-        GuestMachine bad = new GuestMachine(zone, "bad", "root");
+        GuestMachine bad = new GuestMachine(zone.owner(), "bad", "root");
         Path file = Files.writeString(zone.home().resolve("input"), "#!/bin/sh\n");
         assertThat(bad.create("--image=" + file).err()).contains("SM-VM-002", "a text file");
         assertThat(bad.create("--image=tiny", "--user-data=" + guest.key() + ".pub")
@@ -165,7 +165,7 @@ abstract class TinyVmLife extends VmGuarantees {
                 .array();
         String sum = guest.ssh(
                 "echo " + Base64.getEncoder().encodeToString(image) + " | base64 -d | tee /var/www/image | sha256sum");
-        GuestMachine own = new GuestMachine(zone, "own", "root");
+        GuestMachine own = new GuestMachine(zone.owner(), "own", "root");
 
         own.create(
                         "--image=http://demo/image",
@@ -203,7 +203,7 @@ abstract class TinyVmLife extends VmGuarantees {
     void stoppedMachineHasNoPodAndItsSnapshotBootsAsAnotherMachine() {
         guest.run("stop").succeeded();
         assertThat(Replicas.names(zone, "demo")).isEmpty();
-        GuestMachine copy = new GuestMachine(zone, "copy", "root");
+        GuestMachine copy = new GuestMachine(zone.owner(), "copy", "root");
 
         guest.run("restore", "first", "--as=copy").succeeded();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes of a zone that nobody is left to start again, or that somebody is. */
@@ -15,7 +14,6 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
     }
 
     @Test
-    @Tag(Tiers.SMOKE)
     void upAfterEveryProcessWasKilledEndsReady() {
         String url = zone.url(Zone.EXAMPLE);
         List<Long> before = zone.recordedPids();

@@ -16,7 +16,6 @@ import java.util.List;
 import net.statemesh.load.SteadyRequests;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +48,6 @@ abstract class Updates extends ZoneSubject<Zone> {
     }
 
     @Test
-    @Tag(Tiers.SMOKE)
     void rollingUpdateAndTheWayBackFailNoRequest() throws IOException, InterruptedException {
         List<String> before = Replicas.names(zone, "shop");
         String version = versions();

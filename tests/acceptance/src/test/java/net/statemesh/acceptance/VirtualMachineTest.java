@@ -8,12 +8,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Virtual machines in a zone of their own, because these tests stop nodes. */
 @Tag("acceptance")
-@Tag("long")
-@Isolated("an emulated guest needs a whole CPU")
 class VirtualMachineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {

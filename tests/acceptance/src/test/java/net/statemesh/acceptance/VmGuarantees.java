@@ -40,7 +40,7 @@ abstract class VmGuarantees extends ZoneSubject<EmbeddedZone> {
 
     VmGuarantees(EmbeddedZone zone, String name, String user, String page) {
         super(zone);
-        this.guest = new GuestMachine(zone, name, user);
+        this.guest = new GuestMachine(zone.owner(), name, user);
         this.page = page;
     }
 

@@ -14,13 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A virtual machine in a zone with elections and billing. Epochs and billing periods last a minute. */
 @Tag("acceptance")
-@Tag("long")
 @Timeout(1200)
-@Isolated("an emulated guest needs a whole CPU")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VmOnChainTest extends ZoneSubjects<EmbeddedZone> {
     private static final String PAGE = "Hello from the virtual machine demo.";
@@ -35,7 +32,7 @@ class VmOnChainTest extends ZoneSubjects<EmbeddedZone> {
     @BeforeAll
     void create() {
         zone().admin().ok("vms", "enable");
-        guest = new GuestMachine(zone(), "demo", "root");
+        guest = new GuestMachine(zone().owner(), "demo", "root");
         guest.create("--image=tiny", "--port=80").succeeded();
         guest.awaitPage(PAGE);
     }

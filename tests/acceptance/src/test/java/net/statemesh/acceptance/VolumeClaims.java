@@ -104,7 +104,7 @@ abstract class VolumeClaims extends ZoneSubject<Zone> {
 
         assertThat(zone.statemesh("volumes", "delete", "held", "--purge", "--yes")
                         .err())
-                .contains("The pod 'holder' has the volume");
+                .contains("The pod 'holder' uses the volume");
         kubectl("delete", "pvc", "held");
         in("holder", "echo late >/data/word");
         kubectl("delete", "pod", "holder");

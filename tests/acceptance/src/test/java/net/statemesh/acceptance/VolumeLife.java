@@ -53,7 +53,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
                 image(),
                 "--volume",
                 "notes-data:/data");
-        refused("has the volume", "volumes", "delete", "notes-data", "--yes");
+        refused("uses the volume", "volumes", "delete", "notes-data", "--yes");
         refused("can promise", "volumes", "resize", "notes-data", "4Ti");
 
         List<String> containers = Replicas.containers(zone, "notes");
@@ -88,7 +88,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
             await().untilAsserted(() -> assertThat(zone.admin()
                             .statemesh("node", "drain", others.getLast(), "--timeout", "3s")
                             .err())
-                    .contains("is not drained", "need another node for their copy"));
+                    .contains("is not drained", "need another node for their replica"));
             await().untilAsserted(() -> assertThat(zone.admin()
                             .kubectl(
                                     "get",

@@ -2,12 +2,10 @@
 package net.statemesh.acceptance;
 
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 /** A zone of its own: these take nodes away, and stop it. */
 @Tag("acceptance")
-@Order(1)
 class VolumeTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The README's tour on a {@link Wan}, under a packet capture. {@link NodeLoss} has its power failure, and {@link KubernetesElectionTest} its elections. */
+/** The README's tour on a {@link Wan}, under a packet capture. {@link NodeLoss} has its power failure, and the journeys have its elections. */
 abstract class WanTour extends ZoneSubject<Zone> {
     private static final String SECRET = "customer-plaintext";
 

@@ -12,13 +12,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A zone of one control machine and three nodes that joined it over a {@link Wan}. It runs for over 20 minutes. */
-@Tag("kubernetes")
 @Tag("machines")
-@Tag("long")
-@Isolated("four machines need both CPUs of a small host")
 class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
     private static final Duration WITHOUT_FAILURES = Duration.ofMinutes(15);
 

@@ -4,7 +4,6 @@ package net.statemesh.acceptance;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -14,7 +13,7 @@ import net.statemesh.load.SteadyRequests;
  * A running zone of three nodes as its users see it, whoever runs its API and its pods; gone when it is closed, whatever happened to
  * it. The example of {@code statemesh up} serves in it, with two replicas.
  */
-interface Zone extends AutoCloseable {
+public interface Zone extends AutoCloseable {
     /** The application that is there from the beginning. */
     String EXAMPLE = "hello";
 
@@ -125,16 +124,7 @@ interface Zone extends AutoCloseable {
 
     /** What curl gets from a URL, trusting this zone's public CA. */
     default Shell.Result curl(String url, String... more) {
-        List<String> command = new ArrayList<>(List.of(
-                "curl",
-                "-sS",
-                "--max-time",
-                "10",
-                "--cacert",
-                folder().resolve("ca.crt").toString()));
-        command.addAll(List.of(more));
-        command.add(url);
-        return shell().run(command);
+        return admin().curl(url, more);
     }
 
     /** Trusts this zone's public CA. */

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** One zone for all subjects that a class nests; other classes run at the same time, on zones of their own. */
+/** Starts one zone for all subjects that a class nests. */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class ZoneSubjects<Z extends Zone> {
     private Z zone;

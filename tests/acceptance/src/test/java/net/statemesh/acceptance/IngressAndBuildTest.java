@@ -4,31 +4,31 @@ package net.statemesh.acceptance;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Every process of a zone on this machine may be killed. */
+/** The router's protocols and rules, and builds in the zone. These tests share a zone, because none of them stops a node. */
 @Tag("acceptance")
-class ProcessDeathTest extends ZoneSubjects<EmbeddedZone> {
+class IngressAndBuildTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
         return EmbeddedZone.start();
     }
 
     @Nested
-    class OfOne extends ProcessDeath {
-        OfOne() {
+    class OfProtocols extends Protocols {
+        OfProtocols() {
             super(zone());
         }
     }
 
     @Nested
-    class OfTheChain extends ChainDeath {
-        OfTheChain() {
+    class OfRules extends RouterRules {
+        OfRules() {
             super(zone());
         }
     }
 
     @Nested
-    class BesideAnotherMaster extends StandbyMaster {
-        BesideAnotherMaster() {
+    class Builds extends ZoneBuilds {
+        Builds() {
             super(zone());
         }
     }

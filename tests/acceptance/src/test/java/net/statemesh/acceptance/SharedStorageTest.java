@@ -2,22 +2,19 @@
 package net.statemesh.acceptance;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** File systems on the embedded API server, in a zone of their own, because these tests stop nodes. */
+/** File systems and buckets on the embedded API server, in a zone of their own, because these tests stop nodes. */
 @Tag("acceptance")
-@Tag("long")
-@Isolated("each mount and each service is a JVM")
-class FileSystemTest extends ZoneSubjects<EmbeddedZone> {
+class SharedStorageTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
         return EmbeddedZone.startWith("--no-elections", "--validators=0");
     }
 
     @Nested
-    @Tag("seaweedfs")
-    @ZoneLocks.Alone
+    @Order(1)
     class Use extends FileSystemLife {
         Use() {
             super(zone(), "198.51.100");
@@ -31,7 +28,15 @@ class FileSystemTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     @Nested
-    @ZoneLocks.Alone
+    @Order(2)
+    class BucketsUnderLoad extends BucketFaults {
+        BucketsUnderLoad() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Order(3)
     class Faults extends FileSystemFaults {
         Faults() {
             super(zone());

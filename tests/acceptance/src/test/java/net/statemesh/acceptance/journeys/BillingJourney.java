@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import net.statemesh.acceptance.Replicas;
+
+/** The owner pays for an application from a wallet and verifies the bill, and the operator of its node claims the earnings. */
+final class BillingJourney extends Journey implements Journey.WithFinish {
+    private static final long DEPOSIT_MICROS = 20_000_000;
+
+    private Wallet wallet;
+    private String operator;
+    private long spentMicros;
+
+    BillingJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() throws IOException, InterruptedException {
+        wallet = Wallet.create(customer);
+        setup.fund("wallet", "send", wallet.address(), "25");
+        wallet.sign("wallet", "deposit", "20");
+        eventually(() -> assertThat(balance().path("availableMicros").asLong()).isEqualTo(DEPOSIT_MICROS));
+        assertThat(wallet.sign("bill", "link")).doesNotContain("the zone pays");
+
+        deployPage("paid", "paid for", "--cpu=250m");
+
+        String node = Replicas.readyOn(owner(), "paid").getFirst();
+        operator = json(setup.admin(), "node", "status", node).path("owner").asText();
+    }
+
+    /** The ledger accounts for every micro-dollar of the deposit, and forgets no charge. */
+    @Override
+    void verify() {
+        eventually(this::balance);
+        JsonNode balance = balance();
+        long spent = balance.path("spentMicros").asLong();
+        assertThat(spent).isGreaterThanOrEqualTo(spentMicros);
+        assertThat(balance.path("availableMicros").asLong()
+                        + balance.path("heldMicros").asLong()
+                        + spent)
+                .as("%s", balance)
+                .isEqualTo(DEPOSIT_MICROS);
+        spentMicros = spent;
+    }
+
+    @Override
+    public void finish() throws IOException, InterruptedException {
+        eventually(() -> assertThat(json(owner(), "bill", "verify", "--from=2020-01-01")
+                        .at("/wallets/0/verifiedMicros")
+                        .asLong())
+                .isPositive());
+        assertThat(owner().ok("bill", "--from=2020-01-01", "-o", "csv")).containsPattern("\"paid\",\"[\\w-]+\",cpu");
+        verify();
+
+        String token = json(owner(), "settlement", "status").findPath("token").asText();
+        long held = wallet.tokens(setup.rpc(), token, operator);
+        long claimed = earnings().path("claimedMicros").asLong();
+        eventually(() -> assertThat(earnings().path("claimableMicros").asLong()).isPositive());
+
+        owner().ok("wallet", "claim", operator);
+
+        assertThat(wallet.tokens(setup.rpc(), token, operator) - held)
+                .isPositive()
+                .isEqualTo(earnings().path("claimedMicros").asLong() - claimed);
+    }
+
+    private JsonNode balance() {
+        return json(owner(), "wallet", "balance", wallet.address());
+    }
+
+    private JsonNode earnings() {
+        return json(setup.admin(), "wallet", "balance", operator).path("earnings");
+    }
+}

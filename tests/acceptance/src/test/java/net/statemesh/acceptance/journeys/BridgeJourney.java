@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+
+/** A customer moves dollars in from another chain and out again. cast confirms on both chains that every unit is backed. */
+final class BridgeJourney extends Journey {
+    private static final long DOLLAR = 1_000_000;
+
+    private Wallet wallet;
+    private String foreignRpc;
+    private long minted;
+
+    BridgeJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() throws IOException, InterruptedException {
+        wallet = Wallet.create(customer);
+        foreignRpc = "http://127.0.0.1:"
+                + setup.file("bridge/dev.json").path("rpcPort").asInt();
+        // The customer gets gas and 30 test tokens on the other chain, as the manual describes.
+        setup.fund("chain", "send", wallet.address(), "1", "--rpc", foreignRpc);
+        setup.fund("bridge", "deposit", "30");
+        setup.fund("bridge", "withdraw", "30", "--to", wallet.address());
+
+        assertThat(transfer("deposit", 30)).containsPattern("deposit-\\d+ is paid");
+        minted = 30;
+        assertThat(setup.admin().statemesh("bridge", "withdraw", "5000").err()).contains("the vault backs only");
+    }
+
+    /** Each check also withdraws a dollar, so the attesters and the relayer must work again after each fault. */
+    @Override
+    void verify() throws IOException, InterruptedException {
+        eventually(() -> assertThat(setup.admin().ok("bridge", "status")).contains("6 of 6 healthy"));
+        assertThat(transfer("withdraw", 1)).containsPattern("withdrawal-\\d+ is paid");
+        minted--;
+
+        JsonNode route = setup.file("bridge/route.json");
+        String foreignToken = route.at("/foreign/token").asText();
+        assertThat(wallet.tokens(setup.rpc(), route.at("/home/token").asText(), wallet.address()))
+                .isEqualTo(minted * DOLLAR);
+        assertThat(wallet.tokens(foreignRpc, foreignToken, wallet.address())).isEqualTo((30 - minted) * DOLLAR);
+        assertThat(wallet.tokens(
+                        foreignRpc, foreignToken, route.at("/foreign/gateway").asText()))
+                .isEqualTo(json(setup.admin(), "bridge", "status")
+                        .path("mintedMicros")
+                        .asLong());
+        assertThat(wallet.cast(setup.rpc(), "balance", wallet.address()))
+                .as("the customer's MESH")
+                .isEqualTo("0");
+    }
+
+    private String transfer(String direction, int dollars) {
+        return wallet.sign(
+                "bridge",
+                direction,
+                Integer.toString(dollars),
+                "--route=" + setup.zone().folder().resolve("bridge/route.json"),
+                "--foreign-rpc=" + foreignRpc,
+                "--rpc=" + setup.rpc());
+    }
+}

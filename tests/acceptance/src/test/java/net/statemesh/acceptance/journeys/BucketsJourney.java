@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.UUID;
+import net.statemesh.acceptance.BucketClient;
+
+/** The owner fills a bucket with the AWS CLI, shares an object by a presigned URL, and checks the content with rclone. */
+final class BucketsJourney extends Journey {
+    /** The AWS CLI uploads a file of this size in parts. */
+    private static final int LARGE_BYTES = 9 << 20;
+
+    private BucketClient client;
+    private Path files;
+    private String presigned;
+
+    BucketsJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() throws IOException {
+        owner().ok("buckets", "create", "photos", "--timeout=8m");
+        client = BucketClient.of(owner(), customer.name(), "photos", "default");
+        files = write("files/note.txt", "a note").getParent();
+        byte[] large = new byte[LARGE_BYTES];
+        new Random(1).nextBytes(large);
+        Files.write(files.resolve("large.bin"), large);
+
+        client.aws("s3", "sync", files.toString(), "s3://photos").succeeded();
+
+        presigned =
+                client.aws("s3", "presign", "s3://photos/note.txt").succeeded().strip();
+    }
+
+    @Override
+    void verify() {
+        awaitPage(presigned, "a note");
+        assertThat(owner().curl(client.endpoint() + "/photos/note.txt").succeeded())
+                .contains("AccessDenied");
+        write("files/" + UUID.randomUUID(), "a later note");
+        rclone("copy", "--ignore-existing");
+        rclone("check", "--download");
+    }
+
+    private void rclone(String command, String option) {
+        String remote = ":s3,provider=Other,env_auth,endpoint='" + client.endpoint() + "':photos";
+        // With AWS_CA_BUNDLE, rclone 1.60 fails to start.
+        client.with("AWS_CA_BUNDLE", "")
+                .run("rclone", "--ca-cert", client.authority(), command, option, files.toString(), remote)
+                .succeeded();
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import net.statemesh.acceptance.InternetBucket;
+import net.statemesh.acceptance.Replicas;
+
+/** Two replicas on different nodes share an encrypted file system in the owner's own bucket. */
+final class FilesJourney extends Journey {
+    /** A file of this size goes to the bucket, and not only to the metadata volume. */
+    private static final String WRITE = """
+            busybox dd if=/dev/urandom of=/data/secret-name bs=64k count=16 conv=fsync
+            busybox sha256sum /data/secret-name
+            """;
+
+    private String checksum;
+    private int entries;
+
+    FilesJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() {
+        InternetBucket bucket = setup.outsideBucket();
+        owner().shell()
+                .with("AWS_ACCESS_KEY_ID", InternetBucket.KEY)
+                .with("AWS_SECRET_ACCESS_KEY", InternetBucket.KEY)
+                .with("STATEMESH_FILES_PASSPHRASE", "a passphrase for a test")
+                .run(
+                        owner().program(),
+                        "files",
+                        "create",
+                        "media",
+                        "--bucket",
+                        bucket.url("/" + customer.name()),
+                        "--timeout=8m")
+                .succeeded();
+        deployPage("web", "web", "--replicas=2", "--shared=media:/data");
+        assertThat(Replicas.readyOn(owner(), "web")).hasSize(2).doesNotHaveDuplicates();
+
+        checksum = exec(owner(), "web", WRITE).succeeded();
+
+        assertThat(bucket.listing()).contains("<Key>" + customer.name() + "/").doesNotContain("secret-name");
+    }
+
+    /** Each check also appends an entry in one replica, which the other one must see. */
+    @Override
+    void verify() {
+        eventually(() -> assertThat(Replicas.ready(owner(), "web"))
+                .hasSize(2)
+                .allSatisfy(pod -> assertThat(exec(owner(), pod, "busybox sha256sum /data/secret-name")
+                                .succeeded())
+                        .isEqualTo(checksum)));
+        List<JsonNode> replicas = Replicas.ready(owner(), "web");
+        entries++;
+        exec(owner(), replicas.getFirst(), "echo entry >>/data/log").succeeded();
+        assertThat(exec(owner(), replicas.getLast(), "cat /data/log").succeeded())
+                .isEqualTo("entry\n".repeat(entries));
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import net.statemesh.acceptance.Actor;
+import net.statemesh.acceptance.Replicas;
+
+/** Two projects cannot reach each other until one of them applies a NetworkPolicy, which opens only one direction. */
+final class IsolationJourney extends Journey {
+    private static final String POLICY = """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: visitors}
+            spec:
+              podSelector: {}
+              ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: PROJECT}}}]}]
+            """;
+
+    private final Customer neighbour;
+
+    IsolationJourney(Customer customer) {
+        super(customer);
+        neighbour = customer.sibling("next");
+    }
+
+    @Override
+    void perform() {
+        neighbour.register();
+        deployPage("visitor", "visitor");
+        deployPage(neighbour.actor(), "vault", "vault");
+        for (String name :
+                List.of("visitor", "visitor." + customer.name(), "visitor." + customer.name() + ".svc.cluster.local")) {
+            assertThat(fetch(owner(), "visitor", name)).as(name).isEqualTo("visitor");
+        }
+        assertThat(fetch(owner(), "visitor", address(neighbour.actor(), "vault")))
+                .isEqualTo("denied");
+        eventually(() -> assertThat(neighbour.actor().kubectl("get", "events").succeeded())
+                .contains("no network policy lets visitor of project " + customer.name()));
+
+        Path policy = write("policy.yaml", POLICY.replace("PROJECT", customer.name()));
+        neighbour.actor().kubectl("apply", "-f", policy.toString()).succeeded();
+    }
+
+    @Override
+    void verify() {
+        eventually(() -> assertThat(fetch(owner(), "visitor", "vault." + neighbour.name()))
+                .isEqualTo("vault"));
+        // Neither DNS nor a Service is involved, so only the packet filter can stop this connection.
+        String visitor = address(owner(), "visitor");
+        assertThat(fetch(owner(), "visitor", visitor)).isEqualTo("visitor");
+        assertThat(fetch(neighbour.actor(), "vault", visitor)).isEqualTo("denied");
+    }
+
+    private static String address(Actor actor, String application) {
+        return Replicas.ready(actor, application).getFirst().at("/status/podIP").asText();
+    }
+
+    /** A denied connection gets no response, so the attempt ends by its own limit. */
+    private static String fetch(Actor actor, String client, String host) {
+        return exec(actor, client, "busybox timeout 5 wget -qO- http://" + host + ":8080 || echo -n denied")
+                .succeeded();
+    }
+}

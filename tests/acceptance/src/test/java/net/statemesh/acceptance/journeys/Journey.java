@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.acceptance.Actor;
+import net.statemesh.acceptance.Replicas;
+import net.statemesh.acceptance.Shell;
+import net.statemesh.load.SteadyRequests;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * What a project's owner or a node's operator does with one capability. Each journey has its own user and project, so that journeys can
+ * share a zone and run at the same time. The methods of one journey never run concurrently.
+ */
+abstract class Journey implements AutoCloseable {
+    static final Path ROOT = Path.of(System.getProperty("statemesh.root"));
+
+    /** This only ends a run that has failed. How fast the zone is belongs in the benchmarks. */
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    /** Most checks start a process, so more frequent ones would take the CPU from the zone. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int REQUESTS_PER_SECOND = 10;
+
+    final Customer customer;
+    final Setup setup;
+
+    /** A journey with last steps that take a node from the other journeys, or that wait for a settlement. */
+    interface WithFinish {
+        /** Runs alone, after the faults. */
+        void finish() throws Exception;
+    }
+
+    Journey(Customer customer) {
+        this.customer = customer;
+        this.setup = customer.setup();
+    }
+
+    /** Uses the capability, and leaves data behind. It must not disturb other journeys. */
+    abstract void perform() throws Exception;
+
+    /** Checks that the data is complete and the capability works. It is called after {@link #perform} and after each fault. */
+    abstract void verify() throws Exception;
+
+    /** Is called just before a fault, for a journey that watches what happens during it. */
+    void prepareFor(Fault fault) {}
+
+    /** Stops what the journey runs outside the zone. */
+    @Override
+    public void close() {}
+
+    final Actor owner() {
+        return customer.actor();
+    }
+
+    /** Deploys a folder with one page, and returns the application's URL. */
+    final String deployPage(String application, String page, String... options) {
+        return deployPage(owner(), application, page, options);
+    }
+
+    final String deployPage(Actor actor, String application, String page, String... options) {
+        Path folder = write(application + "/index.html", page).getParent();
+        return actor.ok(words(List.of("deploy", application, "--path", folder.toString()), options))
+                .strip();
+    }
+
+    final String imageOf(String application) {
+        return owner().kubectl("get", "application", application, "-o", "jsonpath={.spec.containers[0].image}")
+                .succeeded();
+    }
+
+    final void awaitPage(String url, String page) {
+        eventually(() ->
+                assertThat(owner().curl(url, "--fail-with-body").succeeded()).isEqualTo(page));
+    }
+
+    final SteadyRequests steadyRequests(String url) {
+        return new SteadyRequests(URI.create(url), owner().authority(), REQUESTS_PER_SECOND);
+    }
+
+    /** Writes a file below the customer's home folder. */
+    final Path write(String name, String content) {
+        try {
+            Path file = owner().home().resolve(name);
+            Files.createDirectories(file.getParent());
+            return Files.writeString(file, content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a script with kubectl in a ready replica. */
+    static Shell.Result exec(Actor actor, String application, String script) {
+        List<JsonNode> ready = Replicas.ready(actor, application);
+        assertThat(ready).as("ready replicas of %s", application).isNotEmpty();
+        return exec(actor, ready.getFirst(), script);
+    }
+
+    static Shell.Result exec(Actor actor, JsonNode pod, String script) {
+        return actor.kubectl("exec", pod.at("/metadata/name").asText(), "--", "busybox", "sh", "-ec", script);
+    }
+
+    static JsonNode json(Actor actor, String... arguments) {
+        return actor.statemesh(words(List.of(arguments), "-o", "json")).json();
+    }
+
+    static String[] words(List<String> first, String... rest) {
+        return Stream.concat(first.stream(), Stream.of(rest)).toArray(String[]::new);
+    }
+
+    /** Waits until the zone has converged to a state in which the assertion holds. */
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .atMost(LIMIT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL_INTERVAL)
+                .untilAsserted(assertion);
+    }
+}

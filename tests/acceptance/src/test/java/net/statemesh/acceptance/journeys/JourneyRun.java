@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Performs the journeys on one setup, injects each fault and verifies them again, and then lets them finish.
+ *
+ * <p>{@code ./build journeys} sets three system properties. {@code statemesh.journeys} selects journeys, {@code statemesh.zone} names the
+ * folder of a running zone, and {@code statemesh.faults=false} leaves out the faults.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class JourneyRun {
+    private final Engine engine;
+    private final String[] options;
+    private Setup setup;
+    private Journeys journeys;
+
+    JourneyRun(Engine engine, String... options) {
+        this.engine = engine;
+        this.options = options;
+    }
+
+    @BeforeAll
+    final void start() throws Throwable {
+        String running = System.getProperty("statemesh.zone", "");
+        setup = running.isEmpty() ? Setup.create(engine) : Setup.borrow(Path.of(running));
+        journeys = new Journeys(setup, Capability.select(System.getProperty("statemesh.journeys", ""), setup.engine()));
+        if (journeys.isEmpty()) {
+            return;
+        }
+        if (running.isEmpty()) {
+            Journeys.timed("the zone is up", () -> setup.up(options));
+        }
+        journeys.prepare();
+    }
+
+    @AfterAll
+    final void stop() {
+        try (Setup _ = setup) {
+            if (journeys != null) {
+                journeys.close();
+            }
+        }
+    }
+
+    @TestFactory
+    @Order(1)
+    final Stream<DynamicTest> perform() {
+        return journeys.perform();
+    }
+
+    @TestFactory
+    @Order(2)
+    final Stream<DynamicTest> nodeLoss() throws Throwable {
+        return after(Fault.NODE_LOSS);
+    }
+
+    @TestFactory
+    @Order(3)
+    final Stream<DynamicTest> controlPlaneLoss() throws Throwable {
+        setup.powerOnAll();
+        return after(Fault.CONTROL_PLANE_LOSS);
+    }
+
+    @TestFactory
+    @Order(4)
+    final Stream<DynamicTest> crash() throws Throwable {
+        return setup.engine() == Engine.EMBEDDED ? after(Fault.CRASH) : Stream.empty();
+    }
+
+    @TestFactory
+    @Order(5)
+    final Stream<DynamicTest> restart() throws Throwable {
+        return after(Fault.RESTART);
+    }
+
+    @TestFactory
+    @Order(6)
+    final Stream<DynamicTest> finish() {
+        return journeys.finish();
+    }
+
+    private Stream<DynamicTest> after(Fault fault) throws Throwable {
+        boolean isWanted = Boolean.parseBoolean(System.getProperty("statemesh.faults", "true"));
+        return isWanted && !journeys.isEmpty() ? journeys.verifyAfter(fault) : Stream.empty();
+    }
+}

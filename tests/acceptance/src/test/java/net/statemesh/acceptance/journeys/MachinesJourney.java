@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import net.statemesh.acceptance.Replicas;
+import net.statemesh.acceptance.Shell;
+
+/** An operator's machine serves the zone, leaves it, and joins again with a single-use invitation. The administrator then revokes it. */
+final class MachinesJourney extends Journey implements Journey.WithFinish {
+    private static final String INVITATION = "/etc/statemesh/node.invitation";
+
+    MachinesJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() {
+        deployPage("guest", "a stranger's code");
+        String pod =
+                Replicas.ready(owner(), "guest").getFirst().at("/metadata/uid").asText();
+        assertThat(owner().run(
+                                "find",
+                                "/sys/fs/cgroup",
+                                "-path",
+                                "*/pod" + pod + "/pids.max",
+                                "-exec",
+                                "cat",
+                                "{}",
+                                "+")
+                        .out())
+                .as("the limit that protects the operator's machine from a fork bomb")
+                .isEqualTo("4096\n");
+        assertThat(owner().statemesh("zone", "invite", "-", "--name", "mine").exitCode())
+                .isEqualTo(4);
+        assertThat(owner().statemesh("node", "revoke", "node-1", "--yes").exitCode())
+                .isEqualTo(4);
+    }
+
+    /** Each machine's certificate reads what a node needs, and no Secret. */
+    @Override
+    void verify() {
+        setup.zone().nodes().stream()
+                .filter(node -> !setup.poweredOff().contains(node))
+                .forEach(node -> {
+                    eventually(() -> assertThat(request(node, "services")).contains("ServiceList"));
+                    assertThat(request(node, "secrets")).contains("Forbidden");
+                });
+    }
+
+    @Override
+    public void finish() {
+        String node = setup.nodesByLoad().getFirst();
+        String name = customer.name();
+        JsonNode settings = on(node, "cat /etc/statemesh/node/settings.json").json();
+        String binaries = settings.path("binaries").asText();
+        String join = "statemesh node join " + INVITATION + " --cgroup-root "
+                + settings.path("cgroupRoot").asText() + (binaries.isEmpty() ? "" : " --binaries " + binaries);
+
+        on(node, "statemesh node leave --yes").succeeded();
+        assertThat(setup.zone().nodes()).doesNotContain(node);
+        assertThat(on(node, join).err()).contains("SM-ENROLL-004", "its operator left");
+
+        setup.admin()
+                .ok(
+                        "zone",
+                        "invite",
+                        setup.zone()
+                                .folder()
+                                .resolve("nodes/" + node + INVITATION)
+                                .toString(),
+                        "--name",
+                        name);
+        on(node, join).succeeded();
+        assertThat(setup.zone().nodes()).contains(name);
+
+        assertRevocationDisconnects(node, name);
+        assertThat(on(node, join).err()).contains("SM-ENROLL-004", "it was stolen");
+    }
+
+    private void assertRevocationDisconnects(String machine, String node) {
+        String throughTheMesh = "timeout 3 bash -c 'exec 3<>/dev/tcp/10.32.0.1/6443'";
+        on(machine, throughTheMesh).succeeded();
+
+        setup.admin().ok("node", "revoke", node, "--reason", "it was stolen", "--yes");
+
+        eventually(() -> assertThat(on(machine, throughTheMesh).exitCode()).isNotZero());
+        eventually(() -> assertThat(request(machine, "services")).contains("Forbidden", "the node was revoked"));
+        assertThat(setup.zone().nodes()).doesNotContain(node);
+    }
+
+    /** Lists a resource with curl and the machine's certificate, at the API server's public address. */
+    private String request(String machine, String resource) {
+        String url = "https://10." + setup.file("zone.json").path("network").asInt() + ".0.2:6443/api/v1/" + resource;
+        return on(
+                        machine,
+                        "cd /etc/statemesh/node; curl -sS -m 10 --cacert ca.crt --cert client.crt --key tls.key " + url)
+                .succeeded();
+    }
+
+    private Shell.Result on(String machine, String script) {
+        return setup.admin().on(machine, script);
+    }
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.acceptance.Actor;
+import net.statemesh.acceptance.EmbeddedZone;
+import net.statemesh.acceptance.InternetBucket;
+import net.statemesh.acceptance.Shell;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The zone that journeys share, as its administrator sees it. It has three nodes, elections and billing. On the embedded engine it is the
+ * first of two zones in a region with a bridge.
+ */
+final class Setup implements AutoCloseable {
+    static final String CONTROL_MACHINE = "control-1";
+
+    /** One command starts the zone for the first time and again after {@code down}. */
+    private static final List<String> OPTIONS = List.of("--bare", "--billing");
+
+    private static final int LOG_LINES = 25;
+
+    private final EmbeddedZone zone;
+    private final Engine engine;
+    private final String suffix;
+    private final Set<String> poweredOff = ConcurrentHashMap.newKeySet();
+
+    private @Nullable InternetBucket outsideBucket;
+
+    private Setup(EmbeddedZone zone, Engine engine, String suffix) {
+        this.zone = zone;
+        this.engine = engine;
+        this.suffix = suffix;
+    }
+
+    /** Prepares a zone, which {@link #up} starts and {@link #close} removes. */
+    static Setup create(Engine engine) {
+        return new Setup(new EmbeddedZone(), engine, "");
+    }
+
+    /** Uses a zone that keeps running afterwards. Project names get a suffix, because earlier runs have left theirs. */
+    static Setup borrow(Path folder) {
+        return new Setup(
+                new EmbeddedZone(folder),
+                Engine.of(folder),
+                "-" + UUID.randomUUID().toString().substring(0, 4));
+    }
+
+    void up(String... options) {
+        String[] all = Journey.words(OPTIONS, options);
+        zone.up(engine == Engine.KUBERNETES ? EmbeddedZone.onKubernetes(all) : all);
+    }
+
+    EmbeddedZone zone() {
+        return zone;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    Actor admin() {
+        return zone.admin();
+    }
+
+    /** Returns the customer of a journey, who is not registered yet. */
+    Customer customer(Capability capability) {
+        return new Customer(this, capability.id() + suffix, zone.folder());
+    }
+
+    /** Returns the URL of the chain's JSON-RPC endpoint. */
+    String rpc() {
+        return file("chain.json").path("rpc").asText();
+    }
+
+    /** Runs a command that spends from the zone's wallet. Two at once would choose the same nonce. */
+    synchronized void fund(String... arguments) {
+        admin().ok(arguments);
+    }
+
+    /** Returns a customer's own bucket outside the zone, and starts it on first use. */
+    synchronized InternetBucket outsideBucket() {
+        if (outsideBucket == null) {
+            outsideBucket = new InternetBucket(zone.home(), "198.51.100");
+        }
+        return outsideBucket;
+    }
+
+    /** Returns the folder of the region's second zone. */
+    Path secondZone() {
+        return Path.of(zone.folder().toString().replaceFirst("-1$", "") + "-2");
+    }
+
+    JsonNode file(String name) {
+        return read(zone.folder().resolve(name));
+    }
+
+    /** Waits until the master uses all nodes, so that no later election moves a journey's pods. */
+    void awaitAllElected() {
+        Journey.eventually(() -> {
+            JsonNode towers = Journey.json(admin(), "towers");
+            assertThat(towers.findValuesAsText("elected"))
+                    .as("%s", towers)
+                    .hasSameSizeAs(zone.nodes())
+                    .containsOnly("true");
+            assertThat(admin().ok("node", "list")).doesNotContain("jailed", "unelected");
+        });
+    }
+
+    /** Returns the nodes in ascending order of their number of pods. */
+    List<String> nodesByLoad() {
+        List<String> used =
+                admin().kubectl("get", "pods", "-A", "-o", "json").json().findValuesAsText("nodeName");
+        return zone.nodes().stream()
+                .sorted(Comparator.comparingInt(node -> Collections.frequency(used, node)))
+                .toList();
+    }
+
+    void powerOff(String node) {
+        zone.killNode(node);
+        poweredOff.add(node);
+    }
+
+    Set<String> poweredOff() {
+        return Set.copyOf(poweredOff);
+    }
+
+    void powerOnAll() {
+        poweredOff.forEach(zone::startNode);
+        poweredOff.clear();
+    }
+
+    /** Sends SIGKILL to those of these components that the zone has, and waits until the supervisor has started them again. */
+    void kill(List<String> components) {
+        zone.expectExits(components::contains);
+        Map<Path, Long> killed = components.stream()
+                .map(component -> servicesOf(CONTROL_MACHINE).resolve("run/" + component + ".json"))
+                .filter(Files::exists)
+                .collect(Collectors.toMap(
+                        record -> record, record -> read(record).path("pid").asLong()));
+        assertThat(killed).as("processes of %s", components).isNotEmpty();
+        killed.values().forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
+        Journey.eventually(() -> killed.forEach((record, pid) ->
+                assertThat(read(record).path("pid").asLong()).isPositive().isNotEqualTo(pid)));
+    }
+
+    /** Returns the end of each log whose component has one of the words in its name. It works while the zone is down. */
+    String logs(List<String> words) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String machine : machines()) {
+            for (Path log : list(servicesOf(machine).resolve("logs"))) {
+                String name = log.getFileName().toString();
+                if (name.endsWith(".log") && words.stream().anyMatch(name::contains)) {
+                    text.append("%n--- the end of %s%n".formatted(zone.folder().relativize(log)))
+                            .append(admin().run("tail", "-n" + LOG_LINES, log.toString())
+                                    .out());
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private List<String> machines() throws IOException {
+        return engine == Engine.EMBEDDED
+                ? List.of(CONTROL_MACHINE)
+                : list(zone.folder().resolve("nodes")).stream()
+                        .map(folder -> folder.getFileName().toString())
+                        .toList();
+    }
+
+    /** Returns the folder of a machine's supervisor. The embedded engine has one supervisor for the whole zone. */
+    private Path servicesOf(String machine) {
+        return engine == Engine.EMBEDDED
+                ? zone.folder()
+                : zone.folder().resolve("nodes/" + machine + "/var/lib/statemesh/services");
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    private static JsonNode read(Path file) {
+        try {
+            return Shell.json(Files.readString(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        try (InternetBucket _ = outsideBucket) {
+            zone.close();
+        }
+    }
+}

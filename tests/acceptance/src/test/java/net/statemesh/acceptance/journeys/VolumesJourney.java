@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import net.statemesh.acceptance.InternetBucket;
+
+/** The owner keeps data on a replicated volume, and restores a snapshot and an S3 backup of it. */
+final class VolumesJourney extends Journey {
+    private static final String CHECKSUMS =
+            "busybox sha256sum /data/pages /snapshot/pages /backup/pages | busybox cut -c-64";
+
+    private String checksums;
+    private int entries;
+
+    VolumesJourney(Customer customer) {
+        super(customer);
+    }
+
+    @Override
+    void perform() {
+        deployPage("diary", "diary", "--volume=data:/data:320Mi");
+        String first = rewrite();
+        owner().ok("volumes", "snapshot", "diary-data", "first");
+        String second = rewrite();
+        String url = setup.outsideBucket().secureUrl("/" + customer.name());
+        withKeys("backup", "diary-data", "--to", url);
+        String third = rewrite();
+
+        owner().ok("volumes", "restore", "from-snapshot", "--snapshot", "diary-data/first");
+        withKeys("restore", "from-backup", "--backup", url);
+        owner().ok("deploy", "diary", "--volume=from-snapshot:/snapshot", "--volume=from-backup:/backup");
+
+        checksums = third + first + second;
+        assertThat(checksums.lines()).hasSize(3).doesNotHaveDuplicates();
+    }
+
+    /** Each check also appends an entry, which the next one must find. */
+    @Override
+    void verify() {
+        eventually(
+                () -> assertThat(exec(owner(), "diary", CHECKSUMS).succeeded()).isEqualTo(checksums));
+        entries++;
+        assertThat(exec(owner(), "diary", "echo entry >>/data/log; busybox sync /data/log; cat /data/log")
+                        .succeeded())
+                .isEqualTo("entry\n".repeat(entries));
+    }
+
+    private String rewrite() {
+        return exec(owner(), "diary", """
+                        busybox dd if=/dev/urandom of=/data/pages bs=64k count=32 conv=fsync
+                        busybox sha256sum /data/pages | busybox cut -c-64
+                        """).succeeded();
+    }
+
+    private void withKeys(String... arguments) {
+        owner().shell()
+                .with("AWS_ACCESS_KEY_ID", InternetBucket.KEY)
+                .with("AWS_SECRET_ACCESS_KEY", InternetBucket.KEY)
+                .with("AWS_CA_BUNDLE", setup.outsideBucket().authority().toString())
+                .with("STATEMESH_BACKUP_PASSPHRASE", "a passphrase for a test")
+                .run(words(List.of(owner().program(), "volumes"), arguments))
+                .succeeded();
+    }
+}
