@@ -102,7 +102,7 @@
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- JUnit tags to leave out; `./build` sets it per tier. acceptance needs the packaged product and root -->
-    <tiers.excluded>acceptance,kubernetes,conformance</tiers.excluded>
+    <tiers.excluded>acceptance,kubernetes,machines,journeys,conformance</tiers.excluded>
     <tiers.included/>
     <!-- folder with the layout vdf/, lachesis/, evm/ -->
     <statemesh.vectors>${maven.multiModuleProjectDirectory}/../shared/vectors</statemesh.vectors>
@@ -766,16 +766,24 @@
   </build>
 
   <profiles>
-    <!-- Every build runs the linters, except one that packages the product. -->
+    <!-- `./build lint` has its own output folder, so that Maven never takes other classes for classes that passed the linters. -->
     <profile>
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!statemesh.packaging</name>
-        </property>
-      </activation>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -822,7 +830,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Packaging has its own output folder, so that Maven never takes its classes for classes that passed the linters. -->
+    <!-- Packaging has its own output folder, because it builds no tests and leaves their jars empty. -->
     <profile>
       <id>packaging</id>
       <activation>
@@ -847,23 +855,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- `./build test` checks the format, and starts the test JVMs itself from the class paths that this profile writes. -->
+    <!-- `./build` starts the test JVMs itself, from the class paths that this profile writes. -->
     <profile>
       <id>check</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>

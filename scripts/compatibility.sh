@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154
 # Compares the product's public Java API and its chain with those of a release. The caller has run `set_up` and sourced maven.sh.
+# The release whose public API and zone folders must keep working.
+last_release=5662684c
 japicmp=com.github.siom79.japicmp:japicmp:0.23.1:jar:jar-with-dependencies
 # Records in package-private interfaces are marked public, but no program outside their package can name them.
 # shellcheck disable=SC2016
@@ -8,7 +10,7 @@ inaccessible='net.statemesh.cli.apps.RolloutVerdict$*;net.statemesh.cli.apps.Sou
 
 # usage: compatibility [COMMIT]   fails if a program that was compiled against that release would no longer link
 compatibility() {
-  local release=${1:-7f33df8} old new tool
+  local release=${1:-$last_release} old new tool
   find_release "$release"
   new=$root/product/launcher/target/packaging/lib
   rm -rf "$new"
@@ -34,10 +36,26 @@ beside_release() {
 # usage: find_release COMMIT   sets `old` to the folder with the release's jars, and builds them if they are missing
 find_release() {
   local commit
-  commit=$(git -C "$root" rev-parse --quiet --verify "$1^{commit}") \
-    || fail "This clone has no commit $1. If it is a shallow clone, run: git fetch --unshallow" 1
+  commit=$(release_commit "$1") || exit
   old=$root/.build/releases/$commit
   [ -d "$old" ] || build_release "$commit" "$old"
+}
+
+release_commit() {
+  git -C "$root" rev-parse --quiet --verify "$1^{commit}" || fail "This clone has no commit $1. If it is a shallow clone, run: git fetch --unshallow" 1
+}
+
+# Prints the `statemesh` executable of the last release, which is packaged and trained once.
+packaged_release() {
+  local commit checkout
+  commit=$(release_commit "$last_release") || exit
+  checkout=$root/.build/releases/$commit.checkout
+  if [ ! -d "$checkout" ]; then
+    say "Packaging release $last_release. Later runs reuse it."
+    rm -rf "$checkout.new"; mkdir -p "$checkout.new"
+    git -C "$root" archive "$commit" | tar -x -C "$checkout.new" && mv "$checkout.new" "$checkout" || exit
+  fi
+  "$checkout/build" train >&2 && echo "$checkout/statemesh"
 }
 
 own_jars() { printf '%s\n' "$1"/*-SNAPSHOT.jar | paste -sd ';'; }

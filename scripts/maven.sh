@@ -30,7 +30,7 @@ run_mvn() {
     arguments+=("$each"); before=$each
   done
   class_path=$(echo "$maven_home"/boot/plexus-classworlds-*.jar)
-  [[ " $* " == *' -Dstatemesh.packaging '* ]] || class_path+=:$(linter_path) || return
+  [[ " $* " != *' -Plint '* ]] || class_path+=:$(linter_path) || return
   mapfile -t options < <(tr -s ' ' '\n' <"$root/.mvn/jvm.config")
   # shellcheck disable=SC2086 # MAVEN_OPTS holds several options
   (cd "$root" && exec "$JAVA_HOME/bin/java" "${options[@]}" ${MAVEN_OPTS:-} -classpath "$class_path" -Dclassworlds.conf="$maven_home/bin/m2.conf" \
@@ -50,6 +50,11 @@ maven_progress() {
 
 # usage: build_without_lint MODULE [ARG...]   builds a module and its dependencies below target/packaging, without their tests
 build_without_lint() { run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am "${@:2}" | maven_progress >&2; }
+
+# usage: lint [MAVEN_ARG...]   checks the format, and compiles the sources and tests with Error Prone and NullAway below target/lint
+lint() { run_mvn package -Plint -T 1C -DskipTests "$@" | maven_progress >&2 && say "The format check, Error Prone and NullAway found nothing."; }
+
+all_modules() { sed -nE 's#^ *<module>(.*)</module>$#\1#p' "$root/pom.xml"; }
 
 # usage: module_folder MODULE   prints the folder of a module, which is named by its artifact id or its folder
 module_folder() {

@@ -11,7 +11,7 @@ summarise() {
   reports_since "$1" | xargs -0 -r grep -lE '<(failure|error)[ >]' | sed -E 's#TEST-([^/]*)\.xml$#\1-output.txt#' | while read -r log; do
     [ ! -s "$log" ] || { echo "--- the end of $log:"; tail -n 60 "$log"; }
   done
-  failures_since "$1" | awk -F '\t' '{ print "failed: " $2 ": " $3 }'
+  reports_since "$1" | list_failures
   reports_since "$1" | xargs -0 -r grep -Ho -m1 '<testsuite [^>]*>' | sed -E "s#^$root/##; s#/target/[^:]*:# #" | awk '
     function attribute(name) { return match($0, " " name "=\"[0-9.]+") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : 0 }
     attribute("tests") + 0 > 0 { if (!($1 in tests)) modules[++n] = $1; tests[$1] += attribute("tests") - attribute("skipped"); bad[$1] += attribute("errors") + attribute("failures"); seconds[$1] += attribute("time") }
@@ -21,28 +21,31 @@ summarise() {
     }'
 }
 
-# usage: failures_since FILE   prints a line for each failed test: the class that was run, the test, and the start of the message
-failures_since() {
-  reports_since "$1" | xargs -0 -r awk '
+# Reads the NUL-separated names of reports, and prints a line for each failed test with the start of its message.
+list_failures() {
+  xargs -0 -r awk '
     function attribute(name,   rest) {
       if (!match($0, " " name "=\"")) return ""
       rest = substr($0, RSTART + RLENGTH); sub(/".*/, "", rest); gsub(/(&#10;|[ \t])+/, " ", rest); sub(/^ /, "", rest)
       gsub(/&quot;/, "\"", rest); gsub(/&lt;/, "<", rest); gsub(/&gt;/, ">", rest); gsub(/&apos;/, "\047", rest); gsub(/&amp;/, "\\&", rest)
       return substr(rest, 1, 300)
     }
-    /<testsuite / { run = attribute("name"); sub(/.*\./, "", run); sub(/\$.*/, "", run) }
     /<testcase / { test = attribute("classname") "." attribute("name"); sub(/^([a-z0-9_]+\.)*/, "", test) }
-    /<(failure|error)[ >]/ { print run "\t" test "\t" attribute("message") }'
+    /<(failure|error)[ >]/ { print "failed: " test ": " attribute("message") }'
 }
 
-# usage: omissions FOLDER EXCLUDED_TAGS SEEDS   names the test classes below FOLDER that have one of the tags, and says why they were left out
+# usage: omissions FOLDERS EXCLUDED_TAGS SEEDS   names the test classes below FOLDERS that have one of the tags, and says why they were left out
 omissions() {
   local tag classes reason
   for tag in ${2//,/ }; do
-    classes=$(cd "$root" && grep -rlF --include='*Test.java' "@Tag(\"$tag\")" "$1" | sed -E 's#.*/(.*)\.java#\1#' | sort -u | paste -sd ' ') || continue
+    # shellcheck disable=SC2086 # a list of folders
+    classes=$(cd "$root" && grep -rlF --include='*Test.java' --exclude-dir=.build "@Tag(\"$tag\")" $1 | sed -E 's#.*/(.*)\.java#\1#' | sort -u | paste -sd ' ') || continue
     case $tag in
       acceptance) reason='they need root and start real zones, containers or third-party clients (./build acceptance)' ;;
       kubernetes) reason='they need root and a real Kubernetes (./build contract)' ;;
+      machines) reason='they need root and start control machines and enrolled nodes (./build machines)' ;;
+      journeys) reason='they need root and start a region and a zone on upstream Kubernetes (./build journeys)' ;;
+      slow) reason='they are the slowest seeded and vector tests (./build test --slow)' ;;
       conformance) reason='they need the public test vectors in ../shared/vectors, which are not part of the repository (./build conformance DIR)' ;;
       long) reason='each takes minutes (./build conformance, ./build acceptance)' ;;
     esac

@@ -2,21 +2,29 @@
 # The Kubernetes programs: built from Debian's source package, the newest server that Debian has, or conda-forge's of a later version.
 kubernetes_programs=(kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl)
 
-# Leaves their folder in $provided.
+# Prints the version to run. Only micromamba can fetch the default one.
+chosen_version() {
+  if [ -n "${STATEMESH_KUBERNETES:-}" ]; then echo "$STATEMESH_KUBERNETES"
+  elif command -v micromamba >/dev/null || [ -d "$cache/1.34" ]; then echo 1.34
+  else say "micromamba is missing, so this uses Kubernetes 1.20 instead of 1.34"; echo 1.20; fi
+}
+
+# Leaves their folder in $provided, and their version in $version.
 provide_programs() {
+  version=$(chosen_version)
   mkdir -p "$cache"
   exec 8>"$cache/lock"
   flock 8 # whoever comes second finds the programs made
-  if [ -n "${STATEMESH_KUBERNETES:-}" ]; then fetch_programs "$STATEMESH_KUBERNETES"; else make_programs; fi
+  if [ "$version" = 1.20 ]; then make_programs; else fetch_programs "$version"; fi
   exec 8>&-
 }
 
 # usage: fetch_programs VERSION   earlier kubelets than 1.31 have the code of clouds in them, which asks a metadata address
 fetch_programs() {
-  [[ $1 =~ ^1\.([0-9]+)(\.[0-9]+)?$ ]] && [ "${BASH_REMATCH[1]}" -ge 31 ] || fail "STATEMESH_KUBERNETES: '$1' is no version from 1.31 on, such as 1.34" 1
+  [[ $1 =~ ^1\.([0-9]+)(\.[0-9]+)?$ ]] && [ "${BASH_REMATCH[1]}" -ge 31 ] || fail "STATEMESH_KUBERNETES: '$1' is neither 1.20 nor a version from 1.31 on, such as 1.34" 1
   provided=$cache/$1/bin
   [ ! -x "$provided/kube-apiserver" ] || return 0
-  command -v micromamba >/dev/null || fail "Kubernetes $1 is fetched by micromamba: install that, or leave STATEMESH_KUBERNETES empty" 1
+  command -v micromamba >/dev/null || fail "Kubernetes $1 is fetched by micromamba: install that, or set STATEMESH_KUBERNETES=1.20" 1
   say "fetching Kubernetes $1"
   micromamba create -y -q -p "$cache/$1" -c conda-forge "kubernetes-server=$1" "kubernetes-client=$1" >&2
 }

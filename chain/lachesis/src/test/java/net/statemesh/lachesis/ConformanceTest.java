@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Every DAG below {@code lachesis/} in the folder of shared vectors gives what the reference implementation gave. */
 @Tag("conformance")
+@Tag("slow")
 class ConformanceTest {
     private static final int ORDERS = 20;
     private static final int REOPENINGS = 25;

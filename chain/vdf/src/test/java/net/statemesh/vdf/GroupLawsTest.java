@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random forms of random discriminants of many sizes; odd sizes put limb boundaries everywhere. */
 @Tag("property")
+@Tag("slow")
 class GroupLawsTest {
     private static final long SEED = 20261122;
     private static final int[] SIZES_BITS = {

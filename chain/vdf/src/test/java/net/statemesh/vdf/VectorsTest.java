@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** One test for each line of each vector file; a file whose name begins with {@code chia} is of chiavdf's dialect. */
 @Tag("conformance")
+@Tag("slow")
 class VectorsTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -123,7 +123,7 @@ class MaintenanceTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("acceptance")
     void gcOfALargeBucketTakesSeveralPassesAndVisitsEachObjectOnce() {
         IntStream.range(0, 450_000).forEach(i -> bucket.objects.put("data/foreign-" + i, new byte[0]));
         IntStream.range(0, 256)

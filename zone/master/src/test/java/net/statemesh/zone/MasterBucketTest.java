@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The controller with a real API server and a real object server. */
-@Tag("long")
+@Tag("acceptance")
 class MasterBucketTest extends MasterFixture {
     private PlayedObjectServer server;
     private PlayedBucket photos;

@@ -22,12 +22,14 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.cache.ChangeHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two masters over one API server; the leader dies again and again in the middle of its work. */
 @Timeout(120)
+@Tag("slow")
 class MasterTakeoverTest {
     private static final long SEED = 7;
     private static final int ROUNDS = 5;

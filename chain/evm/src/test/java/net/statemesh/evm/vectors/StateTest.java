@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Every Cancun post-state of every state test but the long ones: state root and logs hash. */
 @Tag("conformance")
+@Tag("slow")
 class StateTest {
     /** Four thousand million rounds of BLAKE2b, and some hundred million multiplications: as long as all the others together, four times over. */
     private static final Set<String> LONG =

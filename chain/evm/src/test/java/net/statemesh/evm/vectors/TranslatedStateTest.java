@@ -9,6 +9,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The state tests once more, with every contract translated before its first run. */
 @Tag("conformance")
+@Tag("slow")
 class TranslatedStateTest {
     @TestFactory
     Stream<DynamicContainer> files() throws IOException {

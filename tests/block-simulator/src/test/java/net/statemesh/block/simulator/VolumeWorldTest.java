@@ -8,8 +8,10 @@ import java.util.stream.Stream;
 import net.statemesh.block.simulator.VolumeWorld.Flaw;
 import net.statemesh.simulator.Seeds;
 import net.statemesh.simulator.Simulation.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class VolumeWorldTest {
     private static Stream<String> violations(Flaw flaw, int seeds) {
         return LongStream.rangeClosed(1, seeds)

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
+@Tag("slow")
 class WorldTest {
     private static final int SEEDS = Seeds.count(100);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulation")
+@Tag("slow")
 class WorldTest {
     private static final int ALL_SEEDS = 30;
     private static final int SEEDS = Seeds.count(ALL_SEEDS);

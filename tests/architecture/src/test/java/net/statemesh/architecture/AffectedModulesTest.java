@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.machine.SystemProgram;
+import org.junit.jupiter.api.Test;
+
+/** {@code ./build test --changed} must never leave out a module that a change can break. */
+class AffectedModulesTest {
+    @Test
+    void aModuleAffectsItselfAndEverythingThatDependsOnIt() throws Exception {
+        assertThat(affectedBy("zone/dns/src/main/java/Any.java"))
+                .contains("zone/dns", "node/network", "node/agent", "product/launcher", "tests/architecture")
+                .doesNotContain("chain/evm", "foundation/errors", "storage/block");
+    }
+
+    @Test
+    void aPageOfTheManualAffectsOnlyTheTestsThatReadIt() throws Exception {
+        assertThat(affectedBy("docs/apps/volumes.md", "README.md"))
+                .containsExactly("tests/architecture", "tests/acceptance");
+    }
+
+    @Test
+    void aFileOfTheBuildAffectsEveryModule() throws Exception {
+        assertThat(affectedBy("README.md", "pom.xml")).hasSameSizeAs(Rooms.all().values());
+    }
+
+    @Test
+    void noChangeAffectsNothing() throws Exception {
+        assertThat(affectedBy()).isEmpty();
+    }
+
+    private static List<String> affectedBy(String... files) throws Exception {
+        String script = """
+                set -euo pipefail; root=$0; . "$root/scripts/maven.sh"; . "$root/scripts/changes.sh"
+                for file; do echo "$file"; done | affected_modules
+                """;
+        SystemProgram.Result result = SystemProgram.of(
+                        Stream.concat(Stream.of("bash", "-c", script, Rooms.ROOT.toString()), Stream.of(files))
+                                .toList())
+                .run();
+        assertThat(result.succeeded()).as(result.errors()).isTrue();
+        return result.output().lines().toList();
+    }
+}
