@@ -23,9 +23,12 @@ affected_modules() {
     affected[tests/architecture]=yes
     if grep -qxF -- "$folder" <<<"$modules"; then pending+=("$folder")
     elif [[ $file == examples/* ]]; then pending+=(clients/deploy product/launcher)
+    elif [ "$file" = docs/internals/lachesis.md ]; then affected[chain/lachesis]=yes
     elif [[ $file == *.md || $file == docs/* ]]; then affected[tests/acceptance]=yes
-    else echo "$modules"; return; fi
+    else pending+=(all); fi
   done
+  # Any other file belongs to the build.
+  [[ " ${pending[*]} " != *' all '* ]] || { echo "$modules"; return; }
   local -A expanded=()
   while [ ${#pending[@]} -gt 0 ]; do
     folder=${pending[-1]}; unset 'pending[-1]'

@@ -25,7 +25,9 @@ prepare_zone_tests() {
 prepare_journeys() {
   prepare_zone_tests "${mesh_packages[@]}" "${vm_packages[@]}" chromium:chromium tcpdump:tcpdump procps:pgrep "$@"
   install_s3_clients
-  install_seaweedfs || fail "These tests need SeaweedFS as a customer's own bucket. Put weed on the PATH, or install micromamba, which fetches it." 1
+  install_seaweedfs || say "The tests with a customer's own bucket will fail. Put SeaweedFS's weed on the PATH, or install micromamba, which fetches it."
+  # `vms enable` downloads the kernel that the package lists name, and the archive keeps only recent ones.
+  ! command -v apt-get >/dev/null || flock /var/lib/dpkg apt-get -qq update || say "The package lists could not be updated."
 }
 
 # usage: use_binaries [DIR]   DIR has the executables of etcd and Kubernetes
@@ -47,7 +49,7 @@ suite() {
   local name=$1 tags=$2 results=$root/.build/suites/$1 resume='' classes folder class count=0; shift 2
   [ "${1:-}" != --resume ] || { resume=yes; shift; }
   if [[ ${1:-} == -* ]]; then
-    use_release
+    [[ $name == contract || ($* == *-Dtest=* && $* != *Upgrade*) ]] || use_release
     reported run_tests -fae -Dtiers.included="$tags" -Dtiers.excluded= "${properties[@]}" "$@"
     return
   fi
@@ -83,9 +85,9 @@ suite_classes() {
 
 # usage: run_class FOLDER CLASS TAGS RESULT_FOLDER   prints the output, and writes `PASSED FAILED SECONDS COMMIT` into RESULT_FOLDER/result
 run_class() {
-  local started=$SECONDS status=0 passed failed
+  local started=$SECONDS status=0 passed failed selector="uid:[engine:junit-jupiter]/[class:${2//\$/]/[nested-class:}]"
   rm -rf "$4"; mkdir -p "$4"
-  timeout=$class_timeout_seconds junit "$1" execute --select-class="$2" --include-tag="$3" --fail-if-no-tests --details=tree --reports-dir="$4" 2>&1 \
+  timeout=$class_timeout_seconds junit "$1" execute --select="$selector" --include-tag="$3" --details=tree --reports-dir="$4" 2>&1 \
     | tee "$4/output.txt" || status=$?
   passed=$(sed -nE 's/^\[ +([0-9]+) tests successful +\]$/\1/p' "$4/output.txt")
   failed=$(sed -nE 's/^\[ +([0-9]+) tests failed +\]$/\1/p' "$4/output.txt")
@@ -94,16 +96,16 @@ run_class() {
   echo "${passed:-0} ${failed:-0} $((SECONDS - started)) $(git -C "$root" describe --always --dirty 2>/dev/null)" > "$4/result"
 }
 
-has_passed() { grep -qsE '^[0-9]+ 0 ' "$1/result"; }
+has_passed() { grep -qsE '^[1-9][0-9]* 0 ' "$1/result"; }
 
-# usage: summarise_classes RESULTS_FOLDER CLASSES   prints the failed tests, a line for each class and `N passed, N failed`, and fails if a test failed
+# usage: summarise_classes RESULTS_FOLDER CLASSES   prints the failed tests, a line for each class and `N passed, N failed`, and fails if a test failed or none ran
 summarise_classes() {
   local class names
   mapfile -t names < <(cut -d ' ' -f 2 <<<"$2")
   for class in "${names[@]}"; do find "$1/$class" -name 'TEST-*.xml' -print0; done | list_failures
   for class in "${names[@]}"; do echo "${class##*.} $(< "$1/$class/result")"; done | awk '
     { printf "%-32s %5d passed %s %6d s  %s\n", $1, $2, $3 ? sprintf("%3d failed", $3) : "          ", $4, $5; passed += $2; failed += $3 }
-    END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 }'
+    END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 || passed == 0 }'
 }
 
 # usage: journeys [--engine ENGINE | --zone DIR] [--[no-]faults] [--binaries DIR] [NAME...]

@@ -30,8 +30,8 @@ final class AccessJourney extends Journey {
                         .statemesh("deploy", "copy", "--image", imageOf("shop"))
                         .exitCode())
                 .isNotZero();
-        assertThat(viewer.actor().kubectl("get", "events").succeeded())
-                .containsAnyOf("has not shared its images", "belongs to another project");
+        eventually(() -> assertThat(viewer.actor().kubectl("get", "events").succeeded())
+                .containsAnyOf("has not shared its images", "belongs to another project"));
 
         owner().ok("members", "add", viewer.name());
         token = owner().ok("tokens", "create", "ci", "--app", "shop").strip();

@@ -27,6 +27,7 @@ final class FailoverJourney extends Journey {
 
     @Override
     void perform() {
+        setup.awaitAllElected();
         url = deployPage("shop", "open", "--replicas=" + REPLICAS);
         eventually(() ->
                 assertThat(Replicas.readyOn(owner(), "shop")).hasSize(REPLICAS).doesNotHaveDuplicates());
@@ -44,6 +45,8 @@ final class FailoverJourney extends Journey {
         eventually(() -> assertThat(Replicas.readyOn(owner(), "shop"))
                 .hasSize(REPLICAS)
                 .noneMatch(setup.poweredOff()::contains));
+        eventually(() ->
+                assertThat(Replicas.containers(owner(), "shop")).as("all pods").hasSize(REPLICAS));
         awaitPage(url, "open");
         if (watch != null) {
             watch.requests().finish();

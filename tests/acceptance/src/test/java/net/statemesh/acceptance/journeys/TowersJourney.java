@@ -30,13 +30,21 @@ final class TowersJourney extends Journey implements Journey.WithFinish {
     /** A tower keeps its height through every fault, and grows again. */
     @Override
     void verify() {
-        eventually(() -> assertThat(heights())
-                .containsOnlyKeys(heights.keySet())
-                .allSatisfy((node, height) -> assertThat(height)
-                        .as("the height of %s", node)
-                        .isGreaterThanOrEqualTo(
-                                heights.get(node) + (setup.poweredOff().contains(node) ? 0 : 1))));
-        heights.putAll(heights());
+        awaitGrowth(0);
+        awaitGrowth(1);
+    }
+
+    private void awaitGrowth(int proofs) {
+        eventually(() -> {
+            Map<String, Long> current = heights();
+            assertThat(current)
+                    .containsOnlyKeys(heights.keySet())
+                    .allSatisfy((node, height) -> assertThat(height)
+                            .as("the height of %s", node)
+                            .isGreaterThanOrEqualTo(
+                                    heights.get(node) + (setup.poweredOff().contains(node) ? 0 : proofs)));
+            heights.putAll(current);
+        });
     }
 
     @Override

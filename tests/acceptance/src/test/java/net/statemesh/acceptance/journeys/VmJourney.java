@@ -30,6 +30,7 @@ final class VmJourney extends Journey {
     private void awaitGuest() {
         eventually(() -> assertThat(owner().curl(guest().url(), "-f").succeeded())
                 .contains("Hello from the virtual machine demo."));
+        eventually(() -> assertThat(guest().ssh("hostname")).isEqualTo("demo"));
     }
 
     private GuestMachine guest() {
