@@ -17,7 +17,7 @@ final class EventChecks {
         this.dag = dag;
     }
 
-    CheckResult ofEvent(Event event) {
+    Examined ofEvent(Event event) {
         if (!inRange(event.epoch()) || !inRange(event.seq()) || !inRange(event.lamport()) || !inRange(event.frame())) {
             return new Rejected(
                     Rule.NUMBERS_IN_RANGE,
@@ -37,7 +37,7 @@ final class EventChecks {
         if (dag.numberOf(event.id()) != Dag.NONE) {
             return new Rejected(Rule.PROCESSED_ONCE, "event " + event.id() + " is known");
         }
-        CheckResult examined = ofParents(event.creator(), event.parents());
+        Examined examined = ofParents(event.creator(), event.parents());
         return examined instanceof NewEvent found ? compare(event, found) : examined;
     }
 
@@ -45,7 +45,7 @@ final class EventChecks {
         return number >= 1 && number <= Event.MAX_NUMBER;
     }
 
-    private static CheckResult compare(Event event, NewEvent found) {
+    private static Examined compare(Event event, NewEvent found) {
         if (event.seq() > 1 && found.selfParent() == Dag.NONE) {
             return new Rejected(
                     Rule.SELF_PARENT_FIRST,
@@ -65,7 +65,7 @@ final class EventChecks {
     }
 
     /** Checks the creator and parents, and derives seq and Lamport time from them. */
-    CheckResult ofParents(long creatorId, List<EventId> parentIds) {
+    Examined ofParents(long creatorId, List<EventId> parentIds) {
         int creator = validators.indexOf(creatorId);
         if (creator == Validators.NOT_A_VALIDATOR) {
             return new Rejected(
@@ -94,7 +94,7 @@ final class EventChecks {
                 Rule.PARENTS_KNOWN, unknown.size() + " of " + parentIds.size() + " parents are not known yet", unknown);
     }
 
-    private CheckResult ofKnownParents(int creator, int[] parents) {
+    private Examined ofKnownParents(int creator, int[] parents) {
         int lamport = 0;
         for (int i = 0; i < parents.length; i++) {
             lamport = Math.max(lamport, dag.lamport(parents[i]));

@@ -9,4 +9,4 @@ package net.statemesh.lachesis;
  * @param selfParent an event number or {@link Dag#NONE}
  */
 @SuppressWarnings("ArrayRecordComponent") // short-lived and never compared
-record NewEvent(int creator, int seq, int lamport, int[] parents, int selfParent) implements CheckResult {}
+record NewEvent(int creator, int seq, int lamport, int[] parents, int selfParent) implements Examined {}

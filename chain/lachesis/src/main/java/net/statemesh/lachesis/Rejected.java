@@ -9,7 +9,7 @@ import java.util.List;
  * @param detail what was found and what would be accepted
  * @param events the events concerned; for {@link Rule#PARENTS_KNOWN}, the missing parents
  */
-public record Rejected(Rule rule, String detail, List<EventId> events) implements Processed, Built, CheckResult {
+public record Rejected(Rule rule, String detail, List<EventId> events) implements Processed, Built, Examined {
     public Rejected {
         events = List.copyOf(events);
     }

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.evm.crypto.Keccak256;
-import net.statemesh.evm.trie.StoredNode.Branch;
-import net.statemesh.evm.trie.StoredNode.Extension;
-import net.statemesh.evm.trie.StoredNode.Leaf;
-import net.statemesh.evm.trie.StoredNode.Open;
-import net.statemesh.evm.trie.StoredNode.Reference;
+import net.statemesh.evm.trie.PlacedNode.Branch;
+import net.statemesh.evm.trie.PlacedNode.Extension;
+import net.statemesh.evm.trie.PlacedNode.Leaf;
+import net.statemesh.evm.trie.PlacedNode.Open;
+import net.statemesh.evm.trie.PlacedNode.Reference;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ public final class TrieUpdate {
 
     private Result run(Entry[] entries) {
         Bytes stored = source.node(ROOT);
-        Open root = stored == null || stored.isEmpty() ? null : StoredNode.decode(stored.shared());
+        Open root = stored == null || stored.isEmpty() ? null : PlacedNode.decode(stored.shared());
         Open changed = updated(root, entries, 0, entries.length, 0);
         if (changed == null) {
             nodes.put(ROOT, Bytes.EMPTY);
@@ -163,7 +163,7 @@ public final class TrieUpdate {
     }
 
     private @Nullable Open updateBranch(Branch branch, Entry[] entries, int from, int to, int depth) {
-        @Nullable StoredNode[] children = branch.children();
+        @Nullable PlacedNode[] children = branch.children();
         int at = from;
         while (at < to) {
             int nibble = entries[at].path[depth];
@@ -171,7 +171,7 @@ public final class TrieUpdate {
             while (end < to && entries[end].path[depth] == nibble) {
                 end++;
             }
-            StoredNode child = children[nibble];
+            PlacedNode child = children[nibble];
             Open before = child == null ? null : load(child, entries[at].path, depth + 1);
             children[nibble] = updated(before, entries, at, end, depth + 1);
             at = end;
@@ -190,7 +190,7 @@ public final class TrieUpdate {
                 only = i;
             }
         }
-        StoredNode child = only < 0 ? null : branch.children()[only];
+        PlacedNode child = only < 0 ? null : branch.children()[only];
         if (child == null) {
             return null;
         }
@@ -219,10 +219,10 @@ public final class TrieUpdate {
     }
 
     /** Decodes a child. A stored node is marked as deleted, until a new one takes its place. */
-    private Open load(StoredNode child, byte[] path, int depth) {
+    private Open load(PlacedNode child, byte[] path, int depth) {
         return switch (child) {
             case Open open -> open;
-            case Reference reference when reference.isEmbedded() -> StoredNode.decode(reference.rlp());
+            case Reference reference when reference.isEmbedded() -> PlacedNode.decode(reference.rlp());
             case Reference reference -> {
                 Bytes place = Bytes.wrap(Arrays.copyOf(path, depth));
                 Bytes stored = source.node(place);
@@ -230,7 +230,7 @@ public final class TrieUpdate {
                     throw new MissingNodeException(place);
                 }
                 nodes.put(place, Bytes.EMPTY);
-                yield StoredNode.decode(stored.shared());
+                yield PlacedNode.decode(stored.shared());
             }
         };
     }
@@ -238,28 +238,28 @@ public final class TrieUpdate {
     /** Encodes a node after recording its changed descendants. */
     private byte[] encodeSubtree(Open node, byte[] place, int depth) {
         return switch (node) {
-            case Leaf leaf -> StoredNode.encode(leaf);
+            case Leaf leaf -> PlacedNode.encode(leaf);
             case Extension extension -> {
                 byte[] path = extension.path();
                 System.arraycopy(path, 0, place, depth, path.length);
-                StoredNode child = storeChild(extension.child(), place, depth + path.length);
-                yield StoredNode.encode(new Extension(path, child));
+                PlacedNode child = storeChild(extension.child(), place, depth + path.length);
+                yield PlacedNode.encode(new Extension(path, child));
             }
             case Branch branch -> {
-                @Nullable StoredNode[] children = branch.children();
+                @Nullable PlacedNode[] children = branch.children();
                 for (int i = 0; i < Node.BRANCHES; i++) {
-                    StoredNode child = children[i];
+                    PlacedNode child = children[i];
                     if (child != null) {
                         place[depth] = (byte) i;
                         children[i] = storeChild(child, place, depth + 1);
                     }
                 }
-                yield StoredNode.encode(branch);
+                yield PlacedNode.encode(branch);
             }
         };
     }
 
-    private StoredNode storeChild(StoredNode child, byte[] place, int depth) {
+    private PlacedNode storeChild(PlacedNode child, byte[] place, int depth) {
         return switch (child) {
             case Reference reference -> reference;
             case Open open -> {
@@ -280,6 +280,6 @@ public final class TrieUpdate {
 
     /** Returns a proof like {@link MerkleTrie#prove}. */
     public static List<Bytes> prove(NodeSource source, Word key) {
-        return StoredProof.of(source, Nibbles.of(key.toBytes()));
+        return PlacedProof.of(source, Nibbles.of(key.toBytes()));
     }
 }

@@ -22,13 +22,13 @@ final class Announcer implements BlockListener, AutoCloseable {
      */
     static final int MAX_WAITING = 10_000;
 
-    private sealed interface Notification {
-        record NewBlock(ExecutedBlock block) implements Notification {}
+    private sealed interface News {
+        record NewBlock(ExecutedBlock block) implements News {}
 
-        record NewTransaction(SignedTransaction transaction) implements Notification {}
+        record NewTransaction(SignedTransaction transaction) implements News {}
     }
 
-    private final LinkedBlockingQueue<Notification> waiting = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<News> waiting = new LinkedBlockingQueue<>();
     private final Set<Subscriptions> subscribers = Collections.newSetFromMap(new ConcurrentHashMap<>());
     /** The subscription budget that all connections share. */
     final Budget interests = new Budget(Subscriptions.MAX_INTERESTS);
@@ -50,7 +50,7 @@ final class Announcer implements BlockListener, AutoCloseable {
 
     @Override
     public void appended(ExecutedBlock block) {
-        put(new Notification.NewBlock(block));
+        put(new News.NewBlock(block));
     }
 
     @Override
@@ -60,11 +60,11 @@ final class Announcer implements BlockListener, AutoCloseable {
 
     void pending(SignedTransaction transaction) {
         if (waiting.size() < MAX_WAITING) {
-            put(new Notification.NewTransaction(transaction));
+            put(new News.NewTransaction(transaction));
         }
     }
 
-    private void put(Notification notification) {
+    private void put(News notification) {
         if (!subscribers.isEmpty()) {
             waiting.add(notification);
             if (waiting.size() > 2 * MAX_WAITING) {
@@ -76,9 +76,9 @@ final class Announcer implements BlockListener, AutoCloseable {
     private void run() {
         try {
             while (true) {
-                List<Notification> all = new ArrayList<>(List.of(waiting.take()));
+                List<News> all = new ArrayList<>(List.of(waiting.take()));
                 waiting.drainTo(all);
-                for (Notification notification : all) {
+                for (News notification : all) {
                     try {
                         deliver(notification);
                     } catch (RuntimeException e) {
@@ -91,10 +91,10 @@ final class Announcer implements BlockListener, AutoCloseable {
         }
     }
 
-    private void deliver(Notification notification) {
+    private void deliver(News notification) {
         switch (notification) {
-            case Notification.NewBlock(ExecutedBlock block) -> subscribers.forEach(each -> each.appended(block));
-            case Notification.NewTransaction(SignedTransaction transaction) ->
+            case News.NewBlock(ExecutedBlock block) -> subscribers.forEach(each -> each.appended(block));
+            case News.NewTransaction(SignedTransaction transaction) ->
                 subscribers.forEach(each -> each.pending(List.of(transaction)));
         }
     }

@@ -8,29 +8,29 @@ import net.statemesh.evm.type.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Builds proofs from a stored trie. */
-final class StoredProof {
-    private StoredProof() {}
+final class PlacedProof {
+    private PlacedProof() {}
 
     static List<Bytes> of(NodeSource source, byte[] path) {
         List<Bytes> proof = new ArrayList<>();
         int depth = 0;
         Bytes stored = source.node(Bytes.EMPTY);
-        StoredNode next = stored == null || stored.isEmpty() ? null : StoredNode.decode(add(proof, stored));
+        PlacedNode next = stored == null || stored.isEmpty() ? null : PlacedNode.decode(add(proof, stored));
         while (next != null) {
-            StoredNode.Open node = switch (next) {
-                case StoredNode.Open open -> open;
-                case StoredNode.Reference reference when reference.isEmbedded() -> StoredNode.decode(reference.rlp());
-                case StoredNode.Reference reference -> {
+            PlacedNode.Open node = switch (next) {
+                case PlacedNode.Open open -> open;
+                case PlacedNode.Reference reference when reference.isEmbedded() -> PlacedNode.decode(reference.rlp());
+                case PlacedNode.Reference reference -> {
                     Bytes place = Bytes.wrap(Arrays.copyOf(path, depth));
                     Bytes encoding = source.node(place);
                     if (encoding == null) {
                         throw new MissingNodeException(place);
                     }
-                    yield StoredNode.decode(add(proof, encoding));
+                    yield PlacedNode.decode(add(proof, encoding));
                 }
             };
             next = child(node, path, depth);
-            depth += node instanceof StoredNode.Extension extension ? extension.path().length : 1;
+            depth += node instanceof PlacedNode.Extension extension ? extension.path().length : 1;
         }
         return proof;
     }
@@ -40,16 +40,16 @@ final class StoredProof {
         return encoding.shared();
     }
 
-    private static @Nullable StoredNode child(StoredNode.Open node, byte[] path, int depth) {
+    private static @Nullable PlacedNode child(PlacedNode.Open node, byte[] path, int depth) {
         return switch (node) {
-            case StoredNode.Leaf leaf -> null;
-            case StoredNode.Extension extension -> {
+            case PlacedNode.Leaf leaf -> null;
+            case PlacedNode.Extension extension -> {
                 byte[] own = extension.path();
                 boolean goesOn = depth + own.length <= path.length
                         && Arrays.equals(own, 0, own.length, path, depth, depth + own.length);
                 yield goesOn ? extension.child() : null;
             }
-            case StoredNode.Branch branch -> branch.children()[path[depth]];
+            case PlacedNode.Branch branch -> branch.children()[path[depth]];
         };
     }
 }

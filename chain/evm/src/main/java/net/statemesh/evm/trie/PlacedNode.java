@@ -7,25 +7,25 @@ import org.jspecify.annotations.Nullable;
 
 /** A node of a stored trie: either its parent's reference to it, or the decoded node. */
 @SuppressWarnings("ArrayRecordComponent") // short-lived and never compared
-sealed interface StoredNode {
+sealed interface PlacedNode {
     /** An embedded node, or 0xa0 and a hash. */
-    record Reference(byte[] rlp) implements StoredNode {
+    record Reference(byte[] rlp) implements PlacedNode {
         boolean isEmbedded() {
             return (rlp[0] & 0xff) >= LIST;
         }
     }
 
     /** A decoded node. */
-    sealed interface Open extends StoredNode {}
+    sealed interface Open extends PlacedNode {}
 
     record Leaf(byte[] path, byte[] value) implements Open {}
 
-    record Extension(byte[] path, StoredNode child) implements Open {}
+    record Extension(byte[] path, PlacedNode child) implements Open {}
 
     /** Mutated during an update. All keys have the same length, so branches have no values. */
-    record Branch(@Nullable StoredNode[] children) implements Open {
+    record Branch(@Nullable PlacedNode[] children) implements Open {
         Branch() {
-            this(new StoredNode[Node.BRANCHES]);
+            this(new PlacedNode[Node.BRANCHES]);
         }
     }
 
@@ -41,7 +41,7 @@ sealed interface StoredNode {
                     ? new Leaf(nibbles, RlpSpan.text(rlp, second))
                     : new Extension(nibbles, new Reference(Arrays.copyOfRange(rlp, second, rlp.length)));
         }
-        @Nullable StoredNode[] children = new StoredNode[Node.BRANCHES];
+        @Nullable PlacedNode[] children = new PlacedNode[Node.BRANCHES];
         for (int i = 0; i < Node.BRANCHES; i++) {
             int end = RlpSpan.end(rlp, at);
             if (end - at > 1) {
@@ -67,7 +67,7 @@ sealed interface StoredNode {
                         .toList();
             case Branch branch -> {
                 RlpWriter out = new RlpWriter(Node.BRANCHES * (1 + 32) + 1);
-                for (StoredNode child : branch.children) {
+                for (PlacedNode child : branch.children) {
                     if (child == null) {
                         out.text(NO_VALUE);
                     } else {
@@ -81,7 +81,7 @@ sealed interface StoredNode {
 
     byte[] NO_VALUE = {};
 
-    private static byte[] reference(StoredNode child) {
+    private static byte[] reference(PlacedNode child) {
         if (child instanceof Reference(byte[] rlp)) {
             return rlp;
         }

@@ -2,4 +2,4 @@
 package net.statemesh.lachesis;
 
 /** The result of checking an event's fields and parents. */
-sealed interface CheckResult permits NewEvent, Rejected {}
+sealed interface Examined permits NewEvent, Rejected {}
