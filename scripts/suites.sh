@@ -142,7 +142,7 @@ journeys() {
   while read -r _ class; do
     say "Starting ${class##*.}."
     # JUnit's own tree and stack traces would repeat the progress lines, so they are only in the output file.
-    run_class tests/acceptance "$class" journeys "$results/$class" | sed -un '/^╷$/,$!p'
+    run_class tests/acceptance "$class" journeys "$results/$class" | sed -un '/^SLF4J/d; /^╷$/,$!p'
   done <<<"$classes"
   summarise_classes "$results" "$classes"
 }
