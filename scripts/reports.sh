@@ -39,7 +39,7 @@ omissions() {
   local tag classes reason
   for tag in ${2//,/ }; do
     # shellcheck disable=SC2086 # a list of folders
-    classes=$(cd "$root" && grep -rlF --include='*Test.java' --exclude-dir=.build "@Tag(\"$tag\")" $1 | sed -E 's#.*/(.*)\.java#\1#' | sort -u | paste -sd ' ') || continue
+    classes=$(cd "$root" && grep -rlx --include='*Test.java' --exclude-dir=.build " *@Tag(\"$tag\")" $1 | sed -E 's#.*/(.*)\.java#\1#' | sort -u | paste -sd ' ') || continue
     case $tag in
       acceptance) reason='they need root and start real zones, containers or third-party clients (./build acceptance)' ;;
       kubernetes) reason='they need root and a real Kubernetes (./build contract)' ;;
