@@ -40,7 +40,7 @@ public final class Engine implements AutoCloseable {
     private final RecordStore store;
     private final Clock clock;
 
-    /** Each submitter limits its own tasks. */
+    /** The queue needs no limit, because each submitter limits the number of its own pending tasks. */
     private final BlockingQueue<Task> queue = new LinkedBlockingQueue<>();
 
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();

@@ -23,7 +23,7 @@ public final class EveryService {
      * Registers listeners.
      *
      * @param changedIn receives the namespace of each added, changed or deleted Service
-     * @param known called once, when {@link #areKnown} becomes true
+     * @param known called once, when the first listing has succeeded or failed. {@link #areKnown} says which.
      */
     public void listen(Consumer<String> changedIn, Runnable known) {
         Consumer<Service> changed =

@@ -31,7 +31,7 @@ public final class SchedulingCore {
     private final Gangs gangs = new Gangs();
     private Prices priceCap = Prices.NONE;
 
-    /** Sets the cap with which the offers of nodes are compared when they are put, and returns whether it changed. */
+    /** Sets the cap for the price offers that later calls of {@code putNode} pass, and returns whether it changed. */
     public boolean usePriceCap(Prices cap) {
         boolean changed = !cap.equals(priceCap);
         priceCap = cap;

@@ -65,6 +65,7 @@ final class Autoscalers implements AutoCloseable {
 
     private void reconcile(ObjectKey key) {
         ObjectKey owner = new ObjectKey(key.namespace(), "HorizontalPodAutoscaler/" + key.name());
+        // This covers the status writes. A resize is not tracked, so the cache may still show the old replica count.
         boolean isShown = writer.isShown(owner);
         HorizontalPodAutoscaler scaler = cache.find(HorizontalPodAutoscaler.class, key.namespace(), key.name())
                 .orElse(null);

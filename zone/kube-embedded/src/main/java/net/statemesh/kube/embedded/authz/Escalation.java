@@ -27,7 +27,7 @@ public final class Escalation {
     /** The labels of a rule's fields, in print order. */
     private static final Map<String, String> PRINTED = new LinkedHashMap<>();
 
-    /** An aggregated role can gain any rule later, so writing one requires all permissions. */
+    /** An aggregated role can gain any rule later, so writing one requires every verb on every resource. */
     private static final ObjectNode EVERYTHING = Json.object();
 
     static {
