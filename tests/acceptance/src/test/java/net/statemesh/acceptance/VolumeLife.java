@@ -45,7 +45,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
         in("notes", "echo second >/data/note");
         refused("one replica at a time", "apps", "scale", "notes", "2");
         refused(
-                "the application 'notes' has it",
+                "the application 'notes' uses it",
                 "apps",
                 "deploy",
                 "other",
