@@ -69,7 +69,8 @@ abstract class ComposeFiles extends ZoneSubject<Zone> {
                         .json()
                         .findValuesAsText("change"))
                 .containsOnly("unchanged");
-        delete("c-front", "c-check", "c-store", "c-outside");
+        // On an existing cluster, the owner may not delete the stack's Services.
+        deleteAs(zone.chartInstaller(), "c-front", "c-check", "c-store", "c-outside");
     }
 
     /** A cluster's own network enforces the policy, or does not. */

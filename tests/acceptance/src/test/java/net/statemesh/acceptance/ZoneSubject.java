@@ -64,10 +64,14 @@ abstract class ZoneSubject<Z extends Zone> {
                         () -> assertThat(Replicas.names(zone, Zone.EXAMPLE)).hasSize(2));
     }
 
-    /** Until its replicas have ended too. */
+    /** Deletes applications as the owner, and waits until their replicas have ended. */
     final void delete(String... applications) {
+        deleteAs(zone.owner(), applications);
+    }
+
+    final void deleteAs(Actor actor, String... applications) {
         for (String application : applications) {
-            ok("apps", "delete", application, "--yes");
+            actor.ok("apps", "delete", application, "--yes");
         }
         await().until(() -> Stream.of(applications)
                 .allMatch(application -> Replicas.names(zone, application).isEmpty()));
