@@ -12,7 +12,7 @@ import net.statemesh.api.error.StateMeshException;
 
 /**
  * The reader of an error. Errors give their next steps for the administrator of an embedded zone, and {@link #adapt}
- * replaces those that this reader cannot take.
+ * replaces or drops those that this reader cannot take.
  */
 enum Audience {
     /** The administrator of an embedded zone on this machine, or a person who has no zone yet. */

@@ -7,9 +7,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
- * A named command that is instantiated only when its name is typed, also for help and completion. Its factory runs
- * before parsing, so it must not read the session's options. Reading the annotations of all commands would take longer
- * than most commands run.
+ * A named command that is instantiated only if its name is on the command line, because reading all commands'
+ * annotations would take longer than most commands run. Its factory runs before parsing, so it must not read the
+ * session's options.
  */
 public sealed interface CommandEntry {
     String name();

@@ -165,7 +165,6 @@ public final class Commands {
         return line;
     }
 
-    /** The top-level command. */
     @Command(
             name = "statemesh",
             description = "Deploy applications to a StateMesh zone, and operate its nodes and its chain.",

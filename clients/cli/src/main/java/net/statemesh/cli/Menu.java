@@ -11,7 +11,10 @@ import java.util.ServiceLoader;
 final class Menu {
     private Menu() {}
 
-    /** This module's commands and {@code more} from other modules, which take precedence over short forms. Groups of the same name are merged. */
+    /**
+     * Returns this module's commands and {@code more}. Groups of the same name are merged, and lose their {@code alone}
+     * command. In any other name clash, {@code more} wins.
+     */
     static List<CommandEntry> with(List<CommandEntry> more) {
         Map<String, CommandEntry> all = new LinkedHashMap<>();
         for (List<CommandEntry> source : List.of(more, own())) {

@@ -100,12 +100,10 @@ public final class ZoneContext {
         }
     }
 
-    /** Returns the path of the configuration file. */
     public static Path fileIn(Path home) {
         return home.resolve(".statemesh").resolve("config.json");
     }
 
-    /** Returns the zone folder, if one is selected. */
     public Optional<Setting> data() {
         return Optional.ofNullable(data);
     }
@@ -131,7 +129,10 @@ public final class ZoneContext {
         return login == null ? zoneFolder() : login;
     }
 
-    /** Whether the command uses the credentials of a login rather than those of a zone folder. */
+    /**
+     * Whether a login is current and neither {@code --data} nor {@code STATEMESH_DATA} overrides it. It ignores a
+     * deploy token.
+     */
     public boolean isLoggedIn() {
         return login != null;
     }
@@ -169,7 +170,10 @@ public final class ZoneContext {
         return file;
     }
 
-    /** Returns the zone's public CA as PEM, or empty if the routers use a publicly trusted CA. */
+    /**
+     * Returns the zone's public CA as PEM, or empty if the credentials lack it. The routers may use an ACME CA even if
+     * it is present.
+     */
     public Optional<String> publicAuthority() {
         if (token != null) {
             return Optional.ofNullable(token.publicAuthority());
@@ -198,7 +202,7 @@ public final class ZoneContext {
         write(file, content.put(LOGIN, folder.toString()).put("project", project));
     }
 
-    /** Clears the current login, if there is one, and returns its folder. */
+    /** Clears the current login and the project, if there is a login, and returns its folder. */
     public static Optional<Path> forgetLogin(Path home) {
         Path file = fileIn(home);
         if (!(read(file) instanceof ObjectNode content) || !content.hasNonNull(LOGIN)) {
@@ -216,7 +220,7 @@ public final class ZoneContext {
         write(file, content);
     }
 
-    /** Clears the current zone if it is this folder. */
+    /** Clears the current zone if it is this folder, and then also the project unless a login is current. */
     public static void forgetZone(Path home, Path zoneFolder) {
         Path file = fileIn(home);
         JsonNode content = read(file);

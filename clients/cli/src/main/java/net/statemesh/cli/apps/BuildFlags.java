@@ -99,7 +99,10 @@ final class BuildFlags {
     @Nullable
     String memory;
 
-    /** Whether no flag describes sources. The flags that choose the builder also apply to compose files. */
+    /**
+     * Whether no flag requires source code. It ignores {@code --builder}, {@code --build-cpu} and
+     * {@code --build-memory}, which also apply to compose files.
+     */
     boolean isEmpty() {
         return arguments.isEmpty()
                 && Stream.of(kind, dockerfile, target, buildCommand, startCommand, baseImage, buildImage, pages)

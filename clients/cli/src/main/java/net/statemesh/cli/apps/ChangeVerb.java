@@ -29,8 +29,9 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Mixin;
 
 /**
- * The base of commands that patch an application's spec and wait for the rollout. The patch has no
- * {@code resourceVersion}, so the last writer wins. {@link #wanted} and {@link #done} receive the patched application.
+ * The base of commands that patch an application's spec and, unless {@code --no-wait} is given, wait for its rollout
+ * and URL. They refuse applications that the master manages. The patch has no {@code resourceVersion}, so the last
+ * writer wins. {@link #wanted} and {@link #done} receive the patched application.
  */
 abstract class ChangeVerb implements Callable<Integer> {
     private final Session session;
@@ -86,7 +87,7 @@ abstract class ChangeVerb implements Callable<Integer> {
         return patch;
     }
 
-    /** Only a start or a change of the replicas can raise the cost, or exceed the quota. */
+    /** Throws if a start or a scaling exceeds the quota or the spend limit. Low funds cause only a warning. */
     private void admit(Applications applications, ApplicationView before, ObjectNode patch) {
         if (Stream.of("stopped", "replicas", "autoscaling").noneMatch(patch::has)) {
             return;

@@ -60,7 +60,7 @@ final class ConsoleListener implements DeployListener {
         replicas.show(current);
     }
 
-    /** A redraw would erase the line that is printed next. */
+    /** Starts a new block of replica lines, because redrawing the old one would erase the next line. */
     private void keepReplicaLines() {
         replicas = new ReplicaLines(console);
     }

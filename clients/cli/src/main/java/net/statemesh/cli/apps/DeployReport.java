@@ -36,7 +36,10 @@ record DeployReport(Console console, Format format, boolean dryRun) {
         }
     }
 
-    /** Prints a deploy that includes other kinds. Its document is always a list. */
+    /**
+     * Prints a deploy that includes other kinds. A YAML dry run prints the manifests except Secrets. Any other document
+     * is a list.
+     */
     private void print(List<ObjectChange> objects, List<ApplicationResult> outcomes) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         objects.forEach(object -> all.add(object.document()));
@@ -57,7 +60,6 @@ record DeployReport(Console console, Format format, boolean dryRun) {
         }
     }
 
-    /** Returns one object for a single application, and otherwise a list. */
     private static JsonNode document(List<ApplicationResult> outcomes) {
         return outcomes.size() == 1
                 ? outcomes.getFirst().document()

@@ -14,7 +14,10 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code apps history} lists every stop, move, rejection and restart, even for a deleted application. */
+/**
+ * {@code apps history} lists the stops, moves, rejections and restarts of the last 30 days, even for a deleted
+ * application.
+ */
 @Command(
         mixinStandardHelpOptions = true,
         description = "NAME can also be a Kubernetes workload, such as deployment/web.")

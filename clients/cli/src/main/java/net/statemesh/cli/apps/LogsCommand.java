@@ -27,8 +27,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code apps logs} merges the logs of all replicas by time. With {@code --follow}, one thread per container prints
- * lines as they arrive.
+ * {@code apps logs} merges the logs of up to 200 containers by time. With {@code --follow}, one thread per container
+ * prints lines as they arrive, unsorted.
  */
 @Command(mixinStandardHelpOptions = true)
 public final class LogsCommand implements Callable<Integer> {

@@ -29,7 +29,11 @@ import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.volumes.TypedSize;
 import picocli.CommandLine.Option;
 
-/** Mixin for volumes, files, secrets and scratch folders. Each replaces the existing mount at its path. */
+/**
+ * Mixin for the mounts of an application. {@code --unmount} applies first. A volume, file, secret file or scratch
+ * folder then replaces any mount at its path. {@code --shared} replaces only shared mounts: the one at its path, and
+ * any of the same file system.
+ */
 final class MountFlags {
     @Option(
             names = "--volume",
@@ -121,7 +125,6 @@ final class MountFlags {
                 parts.group(4));
     }
 
-    /** Reads a file to mount, preserving its bytes in any encoding. */
     private Mounts.File file(String text) {
         Matcher parts = parts(
                 "--file",

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Mixin for the priority and placement of replicas. Omitted settings keep their values. The deploy library validates
- * the result.
+ * Mixin for the priority and placement of replicas. Omitted settings keep their values. {@code --spread},
+ * {@code --near} and {@code --apart} each replace their whole list. The deploy library validates the result.
  */
 final class PlacementFlags {
     private static final String NONE = "none";

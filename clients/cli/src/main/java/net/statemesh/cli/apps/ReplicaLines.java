@@ -11,8 +11,8 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Table;
 
 /**
- * Shows replica states during a rollout. It redraws a block on a terminal, and otherwise prints one line per change.
- * After other output, callers need a new instance.
+ * Shows the states of the first 20 replicas during a rollout. It redraws a block on a terminal, and otherwise prints
+ * one line per change. After other output, callers need a new instance.
  */
 final class ReplicaLines {
     private static final int MAX_LIVE = 20;

@@ -67,7 +67,6 @@ record ReplicaReasons(
         return lines;
     }
 
-    /** Adds the verdict for each node, the rejections per filter, and advice. */
     private void placement(PlacementDecision decision, List<String> lines) {
         decision.nodes()
                 .forEach((candidate, found) -> lines.add("    " + candidate + "  " + verdict(candidate, found)));
@@ -88,7 +87,6 @@ record ReplicaReasons(
         }
     }
 
-    /** Summarizes the nodes that one filter rejected. */
     private static String describe(PlacementDecision.Tally tally) {
         return tally.filter() + " refused " + tally.nodes() + ": " + tally.reason()
                 + (tally.alone() == 0 ? "" : ", " + tally.alone() + " of them for this alone")

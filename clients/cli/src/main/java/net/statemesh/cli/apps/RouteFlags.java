@@ -23,7 +23,7 @@ import net.statemesh.cli.manifest.Manifests;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The routing options of {@code deploy}. They apply to all entrypoints of the application. */
+/** The routing options of {@code deploy}. {@code --protocol} and {@code --rule} apply to all entrypoints. */
 final class RouteFlags {
     @Option(
             names = "--protocol",
@@ -99,7 +99,7 @@ final class RouteFlags {
         }
     }
 
-    /** A list may be written with or without brackets; in a file, each line is an item. */
+    /** {@code @FILE} reads the value from a file, with one list item per line. A list's brackets are optional. */
     private static JsonNode value(String name, String typed) {
         boolean isFile = typed.startsWith("@");
         String text = isFile

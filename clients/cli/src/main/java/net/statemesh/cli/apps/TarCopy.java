@@ -20,7 +20,6 @@ final class TarCopy {
 
     private TarCopy() {}
 
-    /** Counts the regular files at or below a path. */
     static long count(Path local) throws IOException {
         try (Stream<Path> files = Files.walk(local.toRealPath())) {
             return files.filter(TarCopy::isRegular).count();

@@ -24,9 +24,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Extracts a tar archive into one folder, with permissions and modification times. The archive comes from a container
- * and is untrusted: entries whose path leaves the folder are rejected, and devices and links that may point outside it
- * are skipped.
+ * Extracts an untrusted tar archive into one folder, with permissions and modification times. An entry or hard link
+ * that leaves the folder fails the extraction. Devices, FIFOs and symbolic links that may point outside are skipped.
  */
 final class TarExtraction {
     private static final int MAX_ENTRIES = 1_000_000;

@@ -26,7 +26,7 @@ final class Target {
     @Nullable
     String container;
 
-    /** Returns the first running container that matches. */
+    /** Returns the first running container that matches, or throws. */
     Logs.Source choose(Applications applications, ApplicationView application) {
         Logs logs = new Logs(applications.api(), applications.project());
         List<Logs.Source> all = logs.sources(application.name());

@@ -53,7 +53,7 @@ final class BillAudit {
         return signedRecords.size();
     }
 
-    /** Throws unless the period's lines follow from its evidence, and its payments from its lines. */
+    /** Throws unless the period's lines follow from its evidence, and its payments do not exceed its charges. */
     void checkPeriod(JsonNode period) {
         List<Evidence> evidence = List.of(JSON.convertValue(period.path("evidence"), Evidence[].class));
         long from = seconds(period, "from");

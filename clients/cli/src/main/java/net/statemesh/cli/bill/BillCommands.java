@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.cli.CommandEntry;
 
-/** The entries of this package in the command menu. */
+/** The {@code bill} commands. */
 public final class BillCommands {
     private BillCommands() {}
 

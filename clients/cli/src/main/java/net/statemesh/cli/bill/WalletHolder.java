@@ -28,7 +28,6 @@ record WalletHolder(BillingApi billing, SigningKey key) {
         return post("/statement" + query, "expires", expires, BillingNames.statementMessage(zone(), expires));
     }
 
-    /** Returns the wallet's link to a project. */
     JsonNode link(String project) {
         JsonNode links = statement("").path("links");
         return links.valueStream()

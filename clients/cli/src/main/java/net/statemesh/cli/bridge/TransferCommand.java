@@ -78,7 +78,10 @@ abstract class TransferCommand extends BridgeCommand {
         }
     }
 
-    /** The ID is looked up each time, because a reorganization can change it. A failing node is only a reason to wait. */
+    /**
+     * Polls until the transfer is complete, even if a node fails, and throws after {@code --wait-minutes}. With 0,
+     * finding it is enough. The ID is looked up each time, because a reorganization can change it.
+     */
     private int follow(Delivery delivery, String hash) throws InterruptedException {
         Instant deadline = Instant.now().plus(Duration.ofMinutes(waitMinutes));
         String shown = "";

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code buckets keys}. Without an option it lists the keys, and never prints a secret. */
+/** {@code buckets keys}. Without an option it lists the keys. Only {@code --show} prints a secret. */
 final class BucketKeys extends BucketVerb {
     @Option(
             names = "--show",
@@ -160,7 +160,10 @@ final class BucketKeys extends BucketVerb {
         }
     }
 
-    /** Refuses a change that would break a file system, unless it is forced. Returns the advice for afterwards. */
+    /**
+     * Refuses a change that would break a file system. {@code --force} marks the key as leaked and permits the change,
+     * except the rotation of a key that a file system has copied. Returns the advice for afterwards.
+     */
     private Optional<String> prepare(ProjectBuckets buckets, String key, boolean isRotation) {
         Dependents dependents = ProjectDependents.read(buckets.api(), buckets.project());
         List<Dependent> broken = dependents.brokenByKeyChange(name, key, isRotation);
@@ -226,7 +229,7 @@ final class BucketKeys extends BucketVerb {
                                 "--permission is '" + permission + "', but must be read-only, read-write or admin."));
     }
 
-    /** A new key also gets one, so that it cannot revive the credentials of a revoked key with the same name. */
+    /** A new key also gets a nonce, so that it cannot revive the credentials of a revoked key with the same name. */
     private static String nonce() {
         return UUID.randomUUID().toString();
     }

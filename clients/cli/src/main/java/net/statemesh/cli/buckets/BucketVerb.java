@@ -44,7 +44,7 @@ abstract class BucketVerb implements Callable<Integer> {
         }
     }
 
-    /** Waits until a change is in force, unless the user does not want to. */
+    /** Unless {@code --no-wait} is given, waits until a change is in force, and throws if the bucket is stuck. */
     final BucketView inForce(ProjectBuckets buckets, BucketView changed, WaitOptions wait) {
         if (!wait.wanted()) {
             return changed;

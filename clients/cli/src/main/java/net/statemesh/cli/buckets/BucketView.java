@@ -46,7 +46,9 @@ record BucketView(JsonNode document) {
                                 .textValue());
     }
 
-    /** Whether the observed settings and keys are in force. A deleted bucket serves for as long as it has objects. */
+    /**
+     * Whether the observed settings and keys are in force. A deleted bucket serves while it has objects or is in use.
+     */
     boolean isServing() {
         return status().phase() == BucketStatus.Phase.READY || hasReason(Reason.BUCKET_NOT_EMPTY, Reason.IN_USE);
     }

@@ -13,7 +13,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 
-/** Waits for a bucket, and shows what it waits for. */
+/** Waits for a bucket, and shows what it waits for. A timeout throws. */
 final class BucketWatch {
     private final ProjectBuckets buckets;
     private final Console console;

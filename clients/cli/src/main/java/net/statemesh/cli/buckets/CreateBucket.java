@@ -15,7 +15,7 @@ import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 import picocli.CommandLine.Mixin;
 
-/** {@code buckets create}. */
+/** {@code buckets create}. A bucket that gets stuck while the command waits is deleted again. */
 final class CreateBucket extends BucketVerb {
     @Mixin
     private final SettingFlags settings = new SettingFlags();

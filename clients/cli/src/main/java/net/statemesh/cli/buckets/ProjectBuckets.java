@@ -105,7 +105,7 @@ public record ProjectBuckets(ApiClient api, String project) {
         api.find(path).ifPresent(_ -> api.mergePatch(path, patch));
     }
 
-    /** Leaves out the replicas of applications. The zone waits for those. */
+    /** Omits terminating pods and the replicas of applications, which the zone waits for itself. */
     Dependents dependents() {
         return ProjectDependents.read(api, project).withoutReplicas();
     }

@@ -14,7 +14,10 @@ import net.statemesh.evm.type.Bytes;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code chain change-signer}. The new signer gets the validator's whole weight at once, so a node must be ready to sign with it. */
+/**
+ * {@code chain change-signer}. The new signer gets the validator's whole weight at once, so the command fails unless
+ * the node at {@code --rpc} has its key.
+ */
 final class ChangeSigner extends ContractCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "ID of the validator.")
     private String validator = "";

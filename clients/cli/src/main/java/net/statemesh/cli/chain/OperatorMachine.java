@@ -45,7 +45,10 @@ public record OperatorMachine(Path settings, Path towerFolder) {
         return session.context().data().isEmpty() && Files.exists(membership()) && Files.exists(enrollment());
     }
 
-    /** Opens the billing service of the zone that this machine has joined. The caller must close it. */
+    /**
+     * Opens the billing service of the joined zone, from its saved record if the lookup fails. The caller must close
+     * it.
+     */
     public BillingApi billing() {
         String zone = Json.read(membership(), JsonNode.class).path("zone").asText();
         Optional<EarningsRecord> saved = saved(Optional.of(zone));
@@ -83,7 +86,10 @@ public record OperatorMachine(Path settings, Path towerFolder) {
                         chain.hasRegistry() ? chain.towers().holdingOf(operator).owner() : operator);
     }
 
-    /** Returns the record of a zone that this machine has left. Without a name, that is the last one, unless the machine has joined again. */
+    /**
+     * Returns the record of a zone that this machine has left. Without a name, it returns the newest record, or empty
+     * while the machine belongs to a zone.
+     */
     Optional<EarningsRecord> left(Optional<String> zone) {
         if (!Files.exists(membership())) {
             return saved(zone);

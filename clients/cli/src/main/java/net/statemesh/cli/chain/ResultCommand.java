@@ -21,7 +21,7 @@ public abstract class ResultCommand implements Callable<Integer> {
         this.session = session;
     }
 
-    /** Returns the exit code of success. */
+    /** Prints the result and returns 0. */
     protected int report(JsonNode document, String text) {
         session.console().result(output.format().isDocument() ? Documents.text(document, output.format()) : text);
         return 0;

@@ -66,7 +66,7 @@ record Sender(Session session, ChainClient client, SigningKey signer) {
         return call(contract, BigInteger.ZERO, input);
     }
 
-    /** Waits until the call has succeeded, and returns a result document that names the transaction. */
+    /** Waits for the call and throws if it failed. Returns a result document that names the transaction. */
     ObjectNode call(SystemContract contract, BigInteger wei, Bytes input) {
         String hash = submit(contract.address(), wei, input, SYSTEM_CONTRACT_MARGIN_GAS);
         if (!client.awaitReceipt(hash).path("status").asText().equals("0x1")) {

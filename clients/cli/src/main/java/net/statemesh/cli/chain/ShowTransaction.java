@@ -56,7 +56,6 @@ final class ShowTransaction implements Callable<Integer> {
         return 0;
     }
 
-    /** Prints a transaction and its receipt in the form that all chain commands share. */
     static void show(Session session, Format format, JsonNode transaction, JsonNode receipt) {
         if (format.isDocument()) {
             ObjectNode document = new ObjectMapper().createObjectNode();

@@ -59,7 +59,10 @@ public final class TowerEarnings extends TowerVerb {
         return 0;
     }
 
-    /** A user who has chosen a zone, and does not name this machine, asks about that zone's nodes. */
+    /**
+     * Returns the record of a zone that this machine has left. A user with a current zone gets it only by giving both
+     * the node and {@code --zone}.
+     */
     private Optional<EarningsRecord> left() {
         boolean hasZone =
                 session.context().data().isPresent() || session.context().isLoggedIn();

@@ -47,7 +47,6 @@ final class TowerOptions {
      */
     record Place(
             String zone, List<String> rpc, Optional<Address> operator, boolean lacksElections, boolean isPublished) {
-        /** Reads the chain's newest state. */
         ChainState read(TowerRegistry registry) {
             return read(registry, "--zone " + zone + " --rpc URL");
         }

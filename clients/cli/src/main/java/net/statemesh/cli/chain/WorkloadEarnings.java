@@ -12,15 +12,15 @@ public interface WorkloadEarnings {
     record Report(ObjectNode document, String text) {}
 
     /**
-     * Called once for each tower shown. It claims if the options say so, and returns empty if the earnings are
-     * unavailable, as without billing.
+     * Called once for each tower shown. It claims if the options say so. Unavailable earnings, as without billing, give
+     * an empty result, or an exception if an option needs them.
      *
      * @param isCurrentZone whether the node is in the zone that the user's credentials are for
      */
     Optional<Report> of(ChainClient chain, Address payee, boolean isCurrentZone);
 
     /**
-     * Like {@link #of}, for a zone that this machine has left.
+     * Like {@link #of}, for a zone that this machine has left, but a failure always throws.
      *
      * @param rpc a chain node that the user has named
      */

@@ -13,7 +13,7 @@ record DomainView(JsonNode object) {
         return object.at("/metadata/name").asText();
     }
 
-    /** Empty if the domain is only verified for the project. */
+    /** Empty if the domain serves a bucket or is only verified. */
     String application() {
         return object.at("/spec/application").asText();
     }

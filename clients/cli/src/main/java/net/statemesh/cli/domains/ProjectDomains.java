@@ -103,7 +103,10 @@ record ProjectDomains(ApiClient api, String project) {
         return given == null ? names.getFirst() : given;
     }
 
-    /** Makes the master check the domain now, and waits while its certificate is being issued. */
+    /**
+     * Makes the master check the domain now, and waits while its certificate is being issued without findings. The
+     * result may not be serving.
+     */
     DomainView check(String typed, Duration timeout) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("checkNonce", Instant.now().toString());

@@ -10,7 +10,7 @@ import net.statemesh.cli.output.Sizes;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code files fsck}. It exits with 1 if a file is damaged. */
+/** {@code files fsck}. It exits with 1 if it finds any problem, even one that it repairs. */
 final class CheckFileSystem extends FilesVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the file system.")
     private String name = "";

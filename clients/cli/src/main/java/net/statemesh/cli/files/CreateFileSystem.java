@@ -120,7 +120,9 @@ final class CreateFileSystem extends FilesVerb {
         return finish(created, console);
     }
 
-    /** A service that finds the metadata volume of an earlier file system starts without using the bucket. */
+    /**
+     * Tests the bucket's key, because a service that finds an earlier metadata volume starts without using the bucket.
+     */
     private Optional<StateMeshException> probe(ProjectFileSystems fileSystems) {
         try {
             new MetadataService(fileSystems, name).run(List.of("probe"));
@@ -204,7 +206,10 @@ final class CreateFileSystem extends FilesVerb {
         }
     }
 
-    /** Rebuilds a file system whose service has found an empty metadata volume. */
+    /**
+     * Rebuilds an existing file system that is not ready, as after the loss of its metadata. {@code create},
+     * {@code --bucket} or a ready file system is a conflict.
+     */
     private int resume(ProjectFileSystems fileSystems, FileSystemView present, Console console) {
         if (!rebuild || bucket != null || present.isReady() || present.spec().showsExistingObjects()) {
             throw new StateMeshException(

@@ -104,7 +104,7 @@ final class DeleteFileSystem extends FilesVerb {
                         || fileSystems.zoneBucket(name).isPresent());
     }
 
-    /** The metadata volume may be deleted only if the bucket has its latest changes. */
+    /** Backs up the metadata now, and returns whether that worked. Otherwise its volume must be kept. */
     private boolean isBackedUp(ProjectFileSystems fileSystems, Console console) {
         try {
             new MetadataService(fileSystems, name).run(List.of("backup"));

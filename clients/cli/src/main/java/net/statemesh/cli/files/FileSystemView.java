@@ -39,7 +39,6 @@ public record FileSystemView(JsonNode document) {
         return document.at("/status/phase").asText("Pending");
     }
 
-    /** The phase, and the message if there is one. */
     String state() {
         return phase() + (status().message() == null ? "" : ": " + status().message());
     }

@@ -75,7 +75,6 @@ public record ProjectFileSystems(ApiClient api, String project) {
                         List.of("statemesh files list")));
     }
 
-    /** Fails unless the file system is ready. */
     public FileSystemView findReady(String name) {
         FileSystemView fileSystem = find(name);
         if (!fileSystem.isReady()) {
@@ -153,7 +152,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
                 .findFirst();
     }
 
-    /** Returns the names of the claims that get this file system. */
+    /** Returns the names of the claims that this file system serves. */
     List<String> claims(String name) {
         return dependents().claimsOf(name);
     }

@@ -15,7 +15,10 @@ public final class SharedFlag {
 
     private SharedFlag() {}
 
-    /** Adds each {@code NAME:PATH[:ro]}. It replaces an earlier mount of that file system, and a file system at that path. */
+    /**
+     * Adds each {@code NAME:PATH[:ro]}, replacing the shared mounts with that name or path, unless all are present
+     * already. A mount of another kind at that path stays, and fails validation later.
+     */
     public static ApplicationSpec apply(List<String> values, ApplicationSpec spec) {
         List<Mounts.Shared> added = values.stream().map(SharedFlag::parse).toList();
         List<Mounts.Shared> shared = new ArrayList<>(spec.shared());

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code files update}. The metadata service restarts, and mounts wait for it. */
+/** {@code files update}. A new quota or key restarts the metadata service, and mounts wait for it. */
 final class UpdateFileSystem extends FilesVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the file system.")
     private String name = "";
@@ -94,8 +94,8 @@ final class UpdateFileSystem extends FilesVerb {
     }
 
     /**
-     * Only a pod can test a key, so the key is stored first. If the bucket refuses it while the command waits, the
-     * previous one is restored.
+     * Only a pod can test a key, so the key is stored first. Any failure except {@link FileSystemErrors#TIMEOUT}
+     * restores the previous one. With {@code --no-wait}, nothing tests it.
      */
     private FileSystemView replaceKeys(ProjectFileSystems fileSystems, FileSystemSpec spec, ObjectNode change) {
         FileSystemSpec.OwnBucket bucket = spec.bucket();

@@ -35,7 +35,6 @@ public record HistoryView(String name, JsonNode history) {
         return new HistoryView(name, new ObjectMapper().createObjectNode());
     }
 
-    /** Prints the events, oldest first. */
     public void print(Console console, Format format) {
         if (format.isDocument()) {
             console.result(Documents.text(document(), format));

@@ -17,8 +17,8 @@ import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 
 /**
- * Waits until a node has no replicas and no volume depends on it. Watching the Node is enough, because the master
- * updates its status after each move.
+ * Waits until a node has no replicas and no volume depends on it, and throws if the drain is cancelled or times out.
+ * Watching the Node is enough, because the master updates its status after each move.
  */
 final class DrainWait {
     private static final int MAX_SHOWN = 10;

@@ -14,7 +14,7 @@ public final class Ages {
 
     private Ages() {}
 
-    /** Formats the time since an RFC 3339 instant, or returns {@code -} for an empty one. */
+    /** Formats the time since an RFC 3339 instant. Empty text gives {@code -}, and other text is returned unchanged. */
     public static String since(String instant, Instant now) {
         if (instant.isEmpty()) {
             return "-";

@@ -30,7 +30,7 @@ public final class Listing<T> {
         this.document = document;
     }
 
-    /** Prints the items. The message {@code nothing} replaces an empty table. */
+    /** Prints the items. Instead of an empty table, {@code nothing} is printed as progress. */
     public void print(List<T> items, Format format, Console console, String nothing) {
         switch (format) {
             case JSON, YAML -> {

@@ -19,7 +19,6 @@ public final class Table {
         rows.add(headings);
     }
 
-    /** Adds a row with as many cells as there are headings. */
     public Table row(String... cells) {
         if (cells.length != rows.getFirst().length) {
             throw new IllegalArgumentException("a row of " + cells.length + " cells in a table of "

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The {@code prices} commands, and the cost estimate of a deploy. */
+/** The {@code prices} commands. */
 @NullMarked
 package net.statemesh.cli.prices;
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code projects delete}. */
+/** {@code projects delete}. It refuses a project that still has buckets or StateMesh volumes. */
 @Command(mixinStandardHelpOptions = true)
 public final class DeleteProject implements Callable<Integer> {
     private final Session session;

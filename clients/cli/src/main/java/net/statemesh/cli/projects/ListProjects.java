@@ -84,7 +84,6 @@ public final class ListProjects implements Callable<Integer> {
         return node.isObject() ? node : new ObjectMapper().createObjectNode();
     }
 
-    /** Returns {@code used/quota}, or only the usage if there is no quota. */
     private static String usage(JsonNode project, String what) {
         String used = text(project, "/status/usage/" + what, "-");
         String quota = text(project, "/spec/quota/" + what, "");

@@ -12,7 +12,10 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 
-/** Waits for the master to reconcile a project. */
+/**
+ * Waits for the master to reconcile a project. A timeout throws {@link ProjectErrors#TIMEOUT}, or the API server's
+ * error if the last request failed.
+ */
 final class ProjectWait {
     private final ApiClient api;
 
@@ -20,7 +23,7 @@ final class ProjectWait {
         this.api = api;
     }
 
-    /** Waits until the project's namespace, quota and RBAC permissions exist. */
+    /** Waits until the project's namespace, quota and RBAC permissions exist. Throws if it fails or is deleted. */
     JsonNode ready(String name, Duration timeout) {
         return await(name, timeout, "Ready", project -> {
             JsonNode there = project.orElseThrow(() -> new StateMeshException(
@@ -29,7 +32,6 @@ final class ProjectWait {
         });
     }
 
-    /** Waits until the Project no longer exists. */
     void gone(String name, Duration timeout) {
         await(name, timeout, "gone", project -> project.isEmpty() ? Optional.of(true) : Optional.empty());
     }

@@ -33,7 +33,10 @@ record SelfServiceProjects(ConsoleClient console, String token) {
         }
     }
 
-    /** Deletes a self-service project for its owner. Returns false for any other project or caller. */
+    /**
+     * Deletes a self-service project through the console, which checks the owner. Returns false for other projects, and
+     * for a caller who has no token or may delete it directly.
+     */
     static boolean delete(Session session, ApiClient api, String name) {
         if (api.who().token() == null
                 || new SelfReviews(api).may("delete", "projects", "", name)

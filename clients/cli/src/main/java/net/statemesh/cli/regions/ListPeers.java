@@ -21,7 +21,7 @@ import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code peers list}. Only administrators see the zones. */
+/** {@code peers list}. Only administrators see the allowed zones. */
 @Command(mixinStandardHelpOptions = true)
 final class ListPeers implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -28,8 +28,8 @@ import net.statemesh.directory.ZoneRanking;
 import net.statemesh.directory.ZoneView;
 
 /**
- * Chooses the zones of a region for one application. An application that already runs in the region stays where it is.
- * One thread calls {@link #choose} once, before the other methods.
+ * Chooses the zones of a region for one application. It keeps every reachable zone in which the application already
+ * runs. One thread calls {@link #choose} once, before the other methods.
  */
 public final class RegionChoice {
     private final Session session;
@@ -51,7 +51,10 @@ public final class RegionChoice {
         known = KnownZones.forFlag(session, "--region");
     }
 
-    /** Returns at least one zone, or two for failover, and prints the reason for each zone of the region. It changes nothing. */
+    /**
+     * Returns at least one zone, or two for failover, or else throws. It prints the reason for each zone, and changes
+     * nothing.
+     */
     public List<String> choose(boolean failover, Capacity.Size replica, int replicas) {
         return choose(failover, replica, replica, replicas);
     }
@@ -99,7 +102,10 @@ public final class RegionChoice {
         return chosen;
     }
 
-    /** Another partner would change the regional host name, so an outage must not cause that. */
+    /**
+     * Throws if the present partner cannot run the application, because another one would change the regional host
+     * name.
+     */
     private List<String> keepingPartner(List<String> candidates) {
         for (String partner : partners) {
             if (!candidates.contains(partner)) {

@@ -17,7 +17,6 @@ public final class ZoneOption {
         return zone != null;
     }
 
-    /** Returns a session that uses the chosen zone. */
     public Session apply(Session session) {
         return zone == null
                 ? session

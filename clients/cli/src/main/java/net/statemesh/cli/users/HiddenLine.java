@@ -10,7 +10,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 
-/** Reads a line from the terminal without echo. It leaves canonical mode too, in which Linux truncates a line after 4,095 characters. */
+/**
+ * Reads a line from the terminal without echo. It also turns off canonical mode, in which Linux truncates a line after
+ * 4,095 characters.
+ */
 final class HiddenLine {
     private static final int END_OF_TRANSMISSION = 4;
 

@@ -14,7 +14,10 @@ import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
 import picocli.CommandLine.Command;
 
-/** {@code logout}. It revokes a login that came from the console. Credentials from {@code users add} are only deleted. */
+/**
+ * {@code logout} deletes the stored credentials. It first revokes a login from the console, and only warns if that
+ * fails. Credentials from {@code users add} stay valid.
+ */
 @Command(mixinStandardHelpOptions = true)
 public final class Logout implements Callable<Integer> {
     private final Session session;

@@ -70,7 +70,10 @@ public final class OpenConsole implements Callable<Integer> {
         return 0;
     }
 
-    /** A browser cannot use the administrator's certificate, so it gets a service account. The binding goes away with the zone's namespace. */
+    /**
+     * A browser cannot use the administrator's certificate, so it gets a service account with {@code cluster-admin}.
+     * The binding is deleted with the zone's namespace.
+     */
     private static String administratorToken(ApiClient api) {
         ObjectNode account =
                 TokenAccounts.object("v1", "ServiceAccount", ACCOUNT).put("automountServiceAccountToken", false);

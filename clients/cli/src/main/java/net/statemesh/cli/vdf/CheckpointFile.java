@@ -55,7 +55,6 @@ final class CheckpointFile {
         }
     }
 
-    /** Writes a file atomically. */
     static void write(Path path, byte[] bytes) {
         try {
             AtomicFile.replace(path, file -> file.write(bytes));

@@ -64,7 +64,7 @@ final class DeleteVm extends VmChange {
         return print(name, machine.document());
     }
 
-    /** Returns whether the application and its pod were gone in time. */
+    /** Deletes the machine but not its volumes. Returns whether its application and pod were gone in time. */
     static boolean remove(ProjectVms machines, VmView machine, Duration timeout) {
         machines.api().delete(machines.path(machine.name()));
         String pod = machine.status().pod();

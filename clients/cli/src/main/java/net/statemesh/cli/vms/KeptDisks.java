@@ -87,7 +87,10 @@ record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> c
         }
     }
 
-    /** Adds the chosen disks, and sets the volume and the size of each disk from {@code firstNew} on that exists already. */
+    /**
+     * Adds the chosen disks. Each disk from index {@code firstNew} on that has an existing volume gets that volume, and
+     * at least its size.
+     */
     void attach(ObjectNode spec, int firstNew) {
         ArrayNode disks = spec.withArrayProperty("disks");
         chosen.forEach((disk, volume) -> {

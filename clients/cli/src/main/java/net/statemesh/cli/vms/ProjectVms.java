@@ -86,7 +86,9 @@ record ProjectVms(ApiClient api, String project) {
                 : DiskRecord.wasDisk(machine.name(), disk.name(), volume);
     }
 
-    /** Whether the volume is deleted with the machine. A root volume that has booted holds nothing but the machine. */
+    /**
+     * Whether {@code vms delete} may delete the volume. A root volume that has booted holds nothing but the machine.
+     */
     static boolean belongsTo(VmView machine, VolumeView volume) {
         return DiskRecord.wasCreatedFor(machine.name(), volume)
                 || (machine.status().imported()

@@ -32,7 +32,7 @@ abstract class VmChange extends VmVerb {
 
     /**
      * Prints the machine. Unless {@code --no-wait} is given, it first waits until the machine is running or stopped, as
-     * its spec says.
+     * its spec says, and throws if it fails or is paused.
      */
     final int finish(ProjectVms machines, VmView changed) {
         VmView machine = changed;

@@ -42,7 +42,6 @@ record VmView(JsonNode document) {
         return JSON.convertValue(status().phase(), String.class);
     }
 
-    /** Returns the phase with its cause. */
     String state() {
         return phase() + (status().message() == null ? "" : ": " + status().message());
     }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code volumes backup}. New settings and credentials are stored first, and undone only if the command sees the backup
- * fail.
+ * {@code volumes backup}. New settings and credentials are stored first. They are undone only if the URL or the
+ * credentials changed and the command sees the backup fail.
  */
 @Command(
         description = BucketOptions.HELP,

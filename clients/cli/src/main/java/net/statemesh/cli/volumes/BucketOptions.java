@@ -59,7 +59,7 @@ public final class BucketOptions {
         return caBundle != null || style != null;
     }
 
-    /** Converts what the user typed to {@code https://HOST/BUCKET/FOLDER}. */
+    /** Converts what the user typed to {@code http[s]://HOST/BUCKET/FOLDER}. */
     public static String url(String option, String typed, Map<String, String> variables) {
         String endpoint = value(variables, "AWS_ENDPOINT_URL_S3")
                 .or(() -> value(variables, "AWS_ENDPOINT_URL"))

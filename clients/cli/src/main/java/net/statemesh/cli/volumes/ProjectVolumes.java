@@ -37,8 +37,8 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /**
-     * Returns the volumes, sorted by project and name. For equal names, the live volume comes first, and then the
-     * newest.
+     * Returns the volumes, including deleted ones, sorted by project and name. For equal names, the live volume comes
+     * first, and then the newest.
      */
     public List<VolumeView> all() {
         Map<String, JsonNode> volumes = new HashMap<>();
@@ -62,7 +62,6 @@ public record ProjectVolumes(ApiClient api, String project) {
         return all;
     }
 
-    /** Lists a collection, which is empty if the API reports it as not found. */
     private Stream<JsonNode> items(String path) {
         return api.find(path).stream().flatMap(list -> list.path("items").valueStream());
     }

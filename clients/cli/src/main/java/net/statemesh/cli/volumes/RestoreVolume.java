@@ -257,7 +257,7 @@ final class RestoreVolume extends VolumeVerb {
         }
     }
 
-    /** The keys of credentials that restores without a waiting command have left behind. */
+    /** Returns the credential keys of completed restores, which remain if no command waited for the end. */
     private static Set<String> finishedRestores(List<VolumeView> all) {
         return all.stream()
                 .filter(volume -> !volume.isDeleted()
@@ -276,7 +276,7 @@ final class RestoreVolume extends VolumeVerb {
         return claim;
     }
 
-    /** A restore that cannot start leaves no volume behind. */
+    /** Purges the new volume if the zone refuses the restore. After a timeout, it stays. */
     private void awaitStart(ProjectVolumes volumes, JsonNode claim) {
         List<String> suspicion = storageClass.isEmpty()
                 ? List.of()

@@ -143,7 +143,6 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return volume.path("status");
     }
 
-    /** Returns a status field by its JSON pointer. */
     String text(String pointer) {
         return status().at(pointer).asText();
     }

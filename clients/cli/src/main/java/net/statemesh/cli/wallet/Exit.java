@@ -15,7 +15,10 @@ import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.tree.Leaves;
 import picocli.CommandLine.Mixin;
 
-/** {@code wallet exit}. The first run closes the pot, and a run after the proof period pays. */
+/**
+ * {@code wallet exit}. The first run closes the pot, and fails unless the zone has stopped settling. A run after the
+ * proof period pays.
+ */
 final class Exit extends PotCommand {
     private static final int PROOFS_PER_TRANSACTION = 100;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Mixin: a wallet, for commands that do not need its signature. */
+/** Mixin: a wallet, by its address or its key. */
 final class WalletOption {
     @Parameters(
             arity = "0..1",

@@ -16,7 +16,7 @@ import net.statemesh.payments.evm.Json;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code wallet withdraw}. */
+/** {@code wallet withdraw} only requests the withdrawal. The zone pays when this billing period is settled. */
 final class Withdraw extends PotCommand {
     @Parameters(paramLabel = "AMOUNT", description = "Dollars, such as 25 or 1.50, or 'all'.")
     private String amount = "";
@@ -61,7 +61,7 @@ final class Withdraw extends PotCommand {
         }
     }
 
-    /** The holds keep the wallet's projects running until they have to be renewed from the available balance. */
+    /** Returns a warning if the remaining balance cannot renew the holds that keep the wallet's projects running. */
     private static Optional<String> pauseBy(JsonNode ledger, long micros) {
         long left = Math.max(
                 0,

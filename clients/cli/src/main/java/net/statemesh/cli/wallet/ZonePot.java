@@ -24,13 +24,16 @@ import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.tree.Leaves;
 
 /**
- * A pot (a zone's escrow on the chain), and its zone's billing service if that is used; otherwise {@code paysGas} must
- * be true. Leaves must produce the requested root, and a relayed call must take effect on the chain.
+ * A pot (a zone's escrow on the chain) and, optionally, its zone's billing service. Without that, {@code paysGas} must
+ * be true. The service is not trusted: this class checks its leaves against the root, and its relayed calls on the
+ * chain.
  */
 public record ZonePot(
         PaymentsContract payments, Optional<BillingApi> billing, Optional<Leaves> savedLeaves, boolean paysGas)
         implements AutoCloseable {
-    /** Empty until the zone has a final root. */
+    /**
+     * Returns the saved leaves, whose root must be final but may be old, or else those of the last final root, if any.
+     */
     Optional<Leaves> finalLeaves() {
         if (savedLeaves.isPresent()
                 && !payments.view("isFinal", savedLeaves.get().root()).asBoolean()) {
