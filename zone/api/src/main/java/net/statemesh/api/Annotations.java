@@ -49,7 +49,10 @@ public final class Annotations {
      */
     public static final String AUTHOR = PREFIX + "author";
 
-    /** On CustomResourceDefinitions: paths, separated by commas, below which the embedded API server rejects unknown fields. */
+    /**
+     * On CustomResourceDefinitions: paths, separated by commas, below which the embedded API server rejects unknown
+     * fields.
+     */
     public static final String STRICT_FIELDS = PREFIX + "strict-fields";
 
     /** On applications: {@code least-requests} balances by requests in flight. The default is round robin. */

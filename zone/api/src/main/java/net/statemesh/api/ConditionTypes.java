@@ -10,7 +10,7 @@ import java.util.List;
 public final class ConditionTypes {
     /** Application: the spec passed validation. */
     public static final String ACCEPTED = "Accepted";
-    /** Application: every desired replica of the current revision is ready. */
+    /** Application: every desired replica is ready, and has the current revision unless a canary runs. */
     public static final String SERVING = "Serving";
     /** Application: a new revision is being rolled out. */
     public static final String PROGRESSING = "Progressing";
@@ -20,14 +20,14 @@ public final class ConditionTypes {
     public static final String ALIVE = "Alive";
     /** Node: its Lease has been stale for so long that its replicas are replaced. Absent if that has never happened. */
     public static final String LOST = "Lost";
-    /** Node: a drain has removed all replicas. */
+    /** Node: a drain has removed all replicas, and no volume depends on the node. */
     public static final String DRAINED = "Drained";
 
     /** Node: volumes still depend on it, so a drain is incomplete. Absent if none ever did. */
     public static final String KEEPS_VOLUMES = "KeepsVolumes";
     /**
-     * Node: the blockchain has elected it to run the zone's replicas. This is informational; the master uses
-     * {@link net.statemesh.api.node.NodeSet}.
+     * Node: the blockchain has elected it to take the zone's replicas. The master copies this from the
+     * {@link net.statemesh.api.node.NodeSet}, and the volume controller acts on its reason.
      */
     public static final String ELECTED = "Elected";
     /** Node: the node agent enforces network policies. Absent on nodes that run another kubelet. */

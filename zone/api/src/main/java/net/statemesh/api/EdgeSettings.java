@@ -104,7 +104,7 @@ public record EdgeSettings(
                 "acmeProfile must be a profile name, like shortlived: " + acmeProfile);
     }
 
-    /** Settings without an ACME contact or profile. */
+    /** Settings without an ACME contact, an ACME profile or trusted proxies. */
     public EdgeSettings(
             String udpPorts,
             int dnsPort,

@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 
-/** Creates informers for kinds of which a large zone has many objects. They do not resync, and the caller starts them. */
+/**
+ * Creates informers for kinds of which a large zone has many objects. They do not resync, and the caller starts them.
+ */
 public final class Informers {
     /** The page size of a list request. Paging bounds the time and memory of each response. */
     private static final long PAGE_OBJECTS = 500;

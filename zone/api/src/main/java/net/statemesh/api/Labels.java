@@ -7,15 +7,18 @@ import java.util.List;
 public final class Labels {
     private static final String PREFIX = ApiGroup.GROUP + "/";
 
-    /** On pods, namespaces and everything a project owns: name of the project. */
+    /** On pods, namespaces and the objects that the master keeps for a project: name of the project. */
     public static final String PROJECT = PREFIX + "project";
-    /** On pods: name of the application. */
+    /** On the pods of an application's replicas and runs: name of the application. */
     public static final String APPLICATION = PREFIX + "application";
     /** On pods: the application's id ({@code status.id}). */
     public static final String APPLICATION_ID = PREFIX + "application-id";
     /** On pods: hash of the pod-relevant part of the application's spec. */
     public static final String REVISION = PREFIX + "revision";
-    /** On pods: {@link net.statemesh.api.application.Priority}; absent means Normal. */
+    /**
+     * On pods: {@link net.statemesh.api.application.Priority}. Without it, the scheduler uses {@code spec.priority}, or
+     * else Normal.
+     */
     public static final String PRIORITY = PREFIX + "priority";
     /** On objects that a StateMesh component created: that component. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -59,7 +62,10 @@ public final class Labels {
 
     /** Labels that a node may not set on itself, because they decide who may use it. */
     public static final List<String> GIVEN_TO_NODES = List.of(NODE_PROJECT, NODE_PROFILE);
-    /** Labels that a node may set only once, because placement relies on its operator and location. */
+    /**
+     * Labels that the embedded API server lets a node set only once, because placement relies on its operator and
+     * location.
+     */
     public static final List<String> SAID_ONCE_BY_NODES = List.of(OPERATOR, REGION, ZONE);
 
     private Labels() {}

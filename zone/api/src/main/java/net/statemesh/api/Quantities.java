@@ -19,7 +19,10 @@ public final class Quantities {
 
     private Quantities() {}
 
-    /** CPU in thousandths of a core, rounded up; 0 when absent. Throws IllegalArgumentException for a malformed quantity. */
+    /**
+     * CPU in thousandths of a core, rounded up; 0 when absent. Throws IllegalArgumentException for a malformed
+     * quantity.
+     */
     public static long cpuMillis(@Nullable Quantity quantity) {
         return quantity == null ? 0 : rounded(quantity.getNumericalAmount().multiply(MILLIS));
     }
@@ -29,7 +32,9 @@ public final class Quantities {
         return count(quantity);
     }
 
-    /** A plain number such as pods, rounded up; 0 when absent. Throws IllegalArgumentException for a malformed quantity. */
+    /**
+     * A plain number such as pods, rounded up; 0 when absent. Throws IllegalArgumentException for a malformed quantity.
+     */
     public static long count(@Nullable Quantity quantity) {
         return quantity == null ? 0 : rounded(quantity.getNumericalAmount());
     }

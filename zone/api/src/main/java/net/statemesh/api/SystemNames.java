@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
-/** The names of objects that every zone has. */
+/** The fixed names of a zone's objects. */
 public final class SystemNames {
     public static final String NAMESPACE = "statemesh-system";
     /** ConfigMap with the {@link ZoneSettings}. */
@@ -15,7 +15,7 @@ public final class SystemNames {
     public static final String UDP_PORTS_CONFIG_MAP = "udp-ports";
     /** Secret with the root key from which the keys for nodes' heartbeats are derived. Only the master uses it. */
     public static final String HEALTH_SECRET = "health";
-    /** {@code spec.schedulerName} of every pod that the master creates. */
+    /** {@code spec.schedulerName} of the pods of applications and runs. Pods of workloads keep their template's. */
     public static final String SCHEDULER = "statemesh";
     /** The project that exists from the start. */
     public static final String DEFAULT_PROJECT = "default";

@@ -2,9 +2,9 @@
 /**
  * The API types that all components of a zone share: custom resources, labels, annotations, reasons and zone settings.
  *
- * <p>Start with {@code application.ApplicationSpec}, which describes what a customer deploys. Each other resource has its
- * own package. The package {@code validation} holds the rules that a schema cannot express, and {@code crd} loads the CRDs
- * that are generated from these types. This module contains no controller logic.
+ * <p>Start with {@code application.ApplicationSpec}, which describes what a customer deploys. Each other resource has
+ * its own package. The package {@code validation} holds the rules that a schema cannot express, and {@code crd} loads
+ * the CRDs that are generated from these types. This module contains no controller logic.
  */
 @NullMarked
 package net.statemesh.api;

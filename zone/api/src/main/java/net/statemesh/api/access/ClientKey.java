@@ -11,7 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
 
-/** The Kubernetes client reads every PKCS #8 key as an RSA key unless it is told the algorithm. */
+/** Works around the Kubernetes client, which reads every PKCS #8 key as RSA unless the algorithm is configured. */
 public final class ClientKey {
     private ClientKey() {}
 

@@ -20,7 +20,10 @@ public final class ConsoleNames {
 
     public static final String POD_PORT_NAME = "http";
 
-    /** The service account, in the zone's namespace, as which an administrator uses the console. The console cannot issue its tokens. */
+    /**
+     * The service account, in the zone's namespace, as which an administrator uses the console. The console cannot
+     * issue its tokens.
+     */
     public static final String ADMINISTRATOR_ACCOUNT = "console-admin";
 
     /**
@@ -29,7 +32,10 @@ public final class ConsoleNames {
      */
     public static final String MEMBERS_ROLE = "statemesh-console-members";
 
-    /** The label of a user whom the console has registered. Its value identifies the person at the wallet or the OIDC provider. */
+    /**
+     * The label of a user whom the console has registered. Its value identifies the person at the wallet or the OIDC
+     * provider.
+     */
     public static final String SUBJECT_LABEL = ApiGroup.GROUP + "/subject";
 
     /** The label of a project that a user has created in the console. */

@@ -2,13 +2,17 @@
 package net.statemesh.api.access;
 
 /**
- * A repository of the zone's registry. The first path component names the project that owns it: {@code shop/web}
- * belongs to {@code shop}. The registry's token service and the node agent enforce this ownership.
+ * A repository of the zone's registry. Unless it {@link #isShared}, the first path component names the project that
+ * owns it: {@code shop/web} belongs to {@code shop}. The registry's token service and the node agent enforce this
+ * ownership.
  *
  * @param path without registry, tag and digest
  */
 public record ImageRepository(String path) {
-    /** The RBAC resource, in the group {@code statemesh.net}, that stands for repositories. The API server stores no objects of it. */
+    /**
+     * The RBAC resource, in the group {@code statemesh.net}, that stands for repositories. The API server stores no
+     * objects of it.
+     */
     public static final String RESOURCE = "images";
 
     /** The RBAC verb that allows a pull. */
@@ -18,8 +22,8 @@ public record ImageRepository(String path) {
     public static final String PUSH = "create";
 
     /**
-     * The user name with which a node pulls on behalf of a pod. The password is {@code NAMESPACE/POD} and is not secret: the node's client
-     * certificate authenticates the request.
+     * The user name with which a node pulls on behalf of a pod. The password is {@code NAMESPACE/POD} and is not
+     * secret: the node's client certificate authenticates the request.
      */
     public static final String POD_USER = "statemesh-pod";
 

@@ -8,8 +8,8 @@ import net.statemesh.api.ApiGroup;
 
 /**
  * What a member may do in a project. A member is a RoleBinding to the role's ClusterRole, with the label
- * {@link #MEMBER_LABEL}. Viewers read, except Secrets. Developers also deploy. Owners also manage members, deploy
- * tokens and billing.
+ * {@link #MEMBER_LABEL}. Viewers read, except Secrets and images. Developers also deploy. Owners also manage members,
+ * deploy tokens and billing.
  */
 public enum ProjectRole {
     OWNER,

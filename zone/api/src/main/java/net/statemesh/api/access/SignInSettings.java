@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The administrator's settings for signing in and for self-service projects. The constructor rejects unknown keys and invalid values. */
+/**
+ * The administrator's settings for signing in and for self-service projects. The constructor rejects unknown keys and
+ * invalid values.
+ */
 public record SignInSettings(Map<String, String> data) {
     /**
      * The name of the ConfigMap with these settings, and of the Secret with the OIDC client's credentials. Both are in

@@ -39,9 +39,9 @@ public class Application extends CustomResource<ApplicationSpec, ApplicationStat
     private static final long serialVersionUID = 1;
 
     /**
-     * Returns the desired number of replicas. With autoscaling, this is the autoscaler's last decision, clamped to the
-     * current bounds. If the spec has changed since that decision, at least one replica runs, so that a new release of
-     * an application that was scaled to zero shows whether it works.
+     * Returns the desired number of replicas, which is 0 if the application is stopped. With autoscaling, this is the
+     * autoscaler's last decision, clamped to the current bounds. If the spec has changed since that decision, at least
+     * one replica runs, so that a new release of an application that was scaled to zero shows whether it works.
      */
     public int wantedReplicas() {
         Autoscaling autoscaling = getSpec().autoscaling();

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The observed state of an application, written by the master.
  *
  * @param id five characters that are unique in the zone and never change; part of the generated host
- * @param hosts the granted host names; routers serve no others
+ * @param hosts the granted hosts; routers ignore entrypoints with other hosts
  * @param selector the replicas' label selector, for the scale subresource
  * @param release the release that is served or rolling out; absent until a spec is accepted
- * @param replicaStatuses at most {@value #MAX_REPLICA_STATUSES}, unhealthy ones first
+ * @param replicaStatuses at most {@value #MAX_REPLICA_STATUSES}, unready ones first
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

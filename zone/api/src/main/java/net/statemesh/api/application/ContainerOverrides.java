@@ -35,7 +35,10 @@ public final class ContainerOverrides {
         return user != null && !user.matches("\\d+(:\\d+)?");
     }
 
-    /** The canonical name of a signal written as {@code SIGINT}, {@code int} or {@code 2}; empty if there is no such signal. */
+    /**
+     * The canonical name of a signal written as {@code SIGINT}, {@code int} or {@code 2}; empty if there is no such
+     * signal.
+     */
     public static Optional<String> signalName(String written) {
         String upper = written.toUpperCase(Locale.ROOT);
         return SIGNALS.stream()

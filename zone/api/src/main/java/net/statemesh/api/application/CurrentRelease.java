@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The release that an application serves or rolls out.
  *
  * @param fallback the release to roll back to if this one's replicas do not become ready, if any
- * @param failure why the newest release is not served, if it has failed
+ * @param failure why the newest release is not served. Once a rollback completes, that is a later release than
+ *     {@code number}. Without {@code rolledBackTo}, the rollout may still succeed.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

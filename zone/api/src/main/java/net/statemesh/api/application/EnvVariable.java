@@ -28,7 +28,8 @@ public record EnvVariable(
         @JsonPropertyDescription("Takes the value from a Secret of the project instead.") @Nullable
         SecretKey secret) {
     /**
-     * The variable with the application's generated host. It is set in every container, and expanded in other values.
+     * The variable with the application's generated host. The master adds it to every container that does not define
+     * it, and expands it in other values.
      */
     public static final String INGRESS_DOMAIN = "INGRESS_DOMAIN";
 

@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds the paths that an image declares with {@code VOLUME} and that no mount covers. Data written there is lost with the container. */
+/**
+ * Finds the paths that an image declares with {@code VOLUME} and that no mount covers. Data written there is lost with
+ * the container.
+ */
 public final class ImageVolumes {
     private static final int MAX_PATHS = 16;
 

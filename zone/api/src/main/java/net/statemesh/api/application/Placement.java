@@ -45,7 +45,8 @@ public record Placement(
     }
 
     /**
-     * Spreads replicas over failure domains. The replica counts of two domains may differ by at most {@code maxSkew}.
+     * Spreads replicas over failure domains, so that the replica counts of two domains differ by at most
+     * {@code maxSkew}. Only a required rule enforces this.
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -51,7 +51,6 @@ public record ProbeSpec(
         return new ProbeSpec(null, new TcpProbe(port), null, 0, periodSeconds, 1, 1, 3);
     }
 
-    /** A GET of {@code path} at {@code port}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record HttpProbe(
             @Size(min = 1, max = 2048) @Default("/") String path,
@@ -65,7 +64,6 @@ public record ProbeSpec(
         }
     }
 
-    /** A TCP connection to {@code port}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record TcpProbe(@Required @Min(1) @Max(65535) Integer port) {}
 

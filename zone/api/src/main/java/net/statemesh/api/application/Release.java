@@ -10,7 +10,8 @@ import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A numbered past or current spec of an application. Only the master writes it, and it is deleted with its application.
+ * A numbered past or current spec of an application. Project members can only read it. The master writes it and prunes
+ * old ones, and the rest are deleted with their application.
  */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)

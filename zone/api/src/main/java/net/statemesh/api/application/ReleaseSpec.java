@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param number counts from 1 within the application
  * @param generation the application's generation at that time
  * @param revision a hash of the fields that affect pods
- * @param changedBy the user who made the change, if known
+ * @param changedBy the user who made the change, or else the field manager, if known
  * @param template the whole spec; a rollback ignores its {@code replicas}, {@code stopped}, {@code autoscaling} and
  *     {@code canaryPercent}
  */

@@ -12,7 +12,7 @@ public enum ReleaseState {
     /** Another release replaced it, which after a rollback is an earlier one. */
     @JsonProperty("Superseded")
     SUPERSEDED,
-    /** Its replicas did not become ready. */
+    /** Its replicas did not become ready, or its release command failed. */
     @JsonProperty("RolledBack")
     ROLLED_BACK
 }

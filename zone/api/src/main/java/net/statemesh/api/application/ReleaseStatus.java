@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The observed state of a release. Times are in RFC 3339, UTC.
  *
  * @param readyReplicas the peak number of ready replicas during its rollout
- * @param progressedAt when a further replica last became ready
- * @param servedAt when all desired replicas were first ready, if ever
+ * @param progressedAt when the progress deadline last restarted, usually because a further replica became ready
+ * @param servedAt when its rollout completed, if ever; a release that keeps the serving revision needs none
  * @param failure why it is not, or was not, served
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

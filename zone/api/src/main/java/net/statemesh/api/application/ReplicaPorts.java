@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The ports and entrypoints that a replica was created with, stored as JSON in the pod annotation
  * {@link net.statemesh.api.Annotations#PORTS}. Routers use it to reach old and new replicas on their own ports during a
- * rollout.
+ * rollout. It omits rules and UDP.
  *
  * @param declared the containers' TCP ports
  */
@@ -38,9 +38,9 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
     }
 
     /**
-     * Returns the replica's port for a current entrypoint. It prefers the entrypoint's port if declared, then the port
-     * that served this path when the replica was created, then the replica's only entrypoint port for the protocol. It
-     * is empty if none applies.
+     * Returns the replica's port for a current entrypoint. It prefers the entrypoint's port if that is declared or UDP,
+     * then the port that served this path when the replica was created, then the replica's only entrypoint port for the
+     * protocol. It is empty if none applies.
      */
     public Optional<Integer> portFor(Entrypoint now) {
         if (declared.contains(now.port()) || now.speaks() == Entrypoint.Protocol.UDP) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the pod's name
  * @param node absent until it is scheduled
  * @param restarts the total of its containers
- * @param reason one of {@link net.statemesh.api.Reason}; absent if it is healthy
+ * @param reason one of {@link net.statemesh.api.Reason}; absent if it is ready or only needs time
  * @param since when it entered this state (RFC 3339, UTC)
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

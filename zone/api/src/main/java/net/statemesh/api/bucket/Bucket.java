@@ -27,7 +27,10 @@ public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements 
     /** Keeps a deleted Bucket until its objects are gone and its keys are revoked. */
     public static final String FINALIZER = ApiGroup.GROUP + "/bucket";
 
-    /** A new value of this annotation makes the master update the status, and copy the value to {@code status.refreshed}. */
+    /**
+     * A new value of this annotation makes the master update the status, and copy the value to
+     * {@code status.refreshed}.
+     */
     public static final String REFRESH = ApiGroup.GROUP + "/refresh";
 
     /** Each bucket needs an entrypoint in the Application of the project's S3 server, and entrypoints are limited. */

@@ -13,8 +13,8 @@ public final class BucketSecret {
     public static final String LABEL = ApiGroup.GROUP + "/bucket";
 
     /**
-     * With the value {@code true}, this annotation lets a revocation or a rotation go ahead although it breaks mounts.
-     * It disappears with the credentials that it marks.
+     * With the value {@code true}, this annotation lets a revocation or a rotation go ahead although it breaks mounts,
+     * subject to {@code Dependents.allowsForcedChange}. It disappears with the credentials that it marks.
      */
     public static final String LEAKED = ApiGroup.GROUP + "/leaked";
 

@@ -39,7 +39,10 @@ public final class ObjectServerNames {
         return parts.length == 2 && HOST_LABEL.matcher(parts[0]).matches() && parts[1].equals(Hostnames.suffix(zone));
     }
 
-    /** Whether a host is, or is below, the public host of another project's server, even if that has no buckets yet. */
+    /**
+     * Whether any label of a host has the form of an object server's label and is not this project's. The other project
+     * need not exist.
+     */
     public static boolean isReservedAgainst(String project, String host) {
         return host.contains("s3-")
                 && Arrays.stream(host.split("\\.", -1))

@@ -20,8 +20,9 @@ import net.statemesh.api.files.FileSystemNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what uses a resource of one project. Workloads count also while they are stopped, and pods count until they have
- * ended. An instance reads each kind at most once, when it first needs it. Not thread-safe.
+ * Finds the objects that use a resource of one project. Stopped workloads count, and pods count until they have
+ * finished. Jobs count only through their pods. An instance reads each kind at most once, when it first needs it. Not
+ * thread-safe.
  */
 public final class Dependents {
     private static final List<Kind> WORKLOADS =
@@ -35,7 +36,7 @@ public final class Dependents {
         this.source = source;
     }
 
-    /** Leaves out the pods that are terminating or belong to an application, since nobody has to remove those. */
+    /** Returns a view without the pods that are terminating or have an application's label. */
     public Dependents withoutReplicas() {
         return new Dependents(kind -> all(kind).stream()
                 .filter(object -> kind != Kind.POD || !References.isManagedOrLeaving(object))
@@ -107,7 +108,10 @@ public final class Dependents {
                         .isPresent());
     }
 
-    /** Returns the file systems that write to the folder at a URL, or to their bucket of the zone if it is null. */
+    /**
+     * Returns the other file systems that write to the folder at {@code url}. A null URL stands for the Bucket that the
+     * zone creates for {@code fileSystem}.
+     */
     public List<Dependent> ofFolder(String fileSystem, @Nullable String url) {
         Optional<BucketFolder> folder = url == null ? Optional.of(zoneFolder(fileSystem)) : folder(url);
         return matching(
@@ -157,7 +161,7 @@ public final class Dependents {
                 .toList();
     }
 
-    /** A file system whose Secret does not name its key may have any. */
+    /** Whether the file system's Secret holds this access key. A Secret without a key ID matches every key. */
     private boolean hasCopyOf(String bucket, String key, String fileSystem) {
         String encoded = find(Kind.SECRET, FileSystemNames.keysSecret(fileSystem))
                 .at("/data/" + FileSystemNames.ACCESS_KEY)

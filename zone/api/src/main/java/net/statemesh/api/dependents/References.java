@@ -39,7 +39,7 @@ final class References {
         return List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
     }
 
-    /** Whether a pod is terminating, or is a replica, which its Application replaces when it changes. */
+    /** Whether a pod is terminating, or is a replica or a run of an Application. */
     static boolean isManagedOrLeaving(JsonNode pod) {
         return pod.path("metadata").hasNonNull("deletionTimestamp")
                 || pod.at("/metadata/labels").has(Labels.APPLICATION);

@@ -17,8 +17,9 @@ import net.statemesh.api.ZoneSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A domain outside the zone. The object's name is the domain name. Once DNS proves that the project controls the domain, the project's Ingresses
- * and routes may use it as a host, and it serves the application or the bucket's website that its spec names.
+ * A domain outside the zone. The object's name is the domain name. Once DNS proves that the project controls the
+ * domain, the project's Ingresses and routes may use it as a host, and it serves the application or the bucket's
+ * website that its spec names.
  */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
@@ -83,8 +84,8 @@ public class CustomDomain extends CustomResource<CustomDomain.Spec, DomainStatus
     }
 
     /**
-     * Whether the master has verified that this object's project controls the domain, with or without an application. The master verifies a
-     * name for one project at a time.
+     * Whether the master has verified that this object's project controls the domain, with or without an application.
+     * The master verifies a name for one project at a time.
      */
     public boolean verified() {
         return getStatus() != null && getStatus().provenFor() != null;

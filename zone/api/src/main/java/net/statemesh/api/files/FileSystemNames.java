@@ -63,8 +63,8 @@ public final class FileSystemNames {
     }
 
     /**
-     * Returns the name of the Secret in which the owner provides the passphrase and bucket keys. It outlives the file
-     * system.
+     * Returns the name of the Secret with the passphrase and the keys of a customer's bucket. The owner provides it, or
+     * the master generates the passphrase for a new file system in the zone's storage. It outlives the file system.
      */
     public static String keysSecret(String fileSystem) {
         return "files." + fileSystem;
@@ -92,7 +92,10 @@ public final class FileSystemNames {
         return PERSISTENT_VOLUME + claimUid;
     }
 
-    /** Whether a claim stands for a file system. The volume's name is empty until the claim is bound. */
+    /**
+     * Whether a claim is a {@link #sharedClaim} or is bound to a file system. {@code volumeName} is empty for an
+     * unbound claim.
+     */
     public static boolean isFileSystemClaim(String claim, String volumeName) {
         return isSharedClaim(claim) || volumeName.startsWith(PERSISTENT_VOLUME);
     }
@@ -102,7 +105,7 @@ public final class FileSystemNames {
         return accessModes.contains("ReadWriteMany") || accessModes.contains("ReadOnlyMany");
     }
 
-    /** Returns the file system that a ReadWriteMany claim gets. */
+    /** Returns the name of the file system that a ReadWriteMany or ReadOnlyMany claim gets. */
     public static String ofClaim(String claim) {
         String name = isSharedClaim(claim) ? claim.substring(SHARED_CLAIM.length()) : claim;
         if (name.contains(".")) {

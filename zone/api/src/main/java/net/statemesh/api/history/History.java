@@ -12,9 +12,9 @@ import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last 30 days of Events about one subject, such as an application, node or project, kept after the Events expire.
- * An application's History is in its project's namespace and outlives the application. Those of nodes and projects are
- * in the system namespace. The master writes them, except for audit trails.
+ * A size-limited record of the last 30 days of Events about one subject, such as an application, node or project, kept
+ * after the Events expire. An application's History is in its project's namespace and outlives the application. Those
+ * of nodes and projects are in the system namespace. The master writes them, except for audit trails.
  */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)

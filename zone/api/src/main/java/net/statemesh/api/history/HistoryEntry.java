@@ -8,7 +8,10 @@ import io.fabric8.generator.annotation.Required;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One event in a history, possibly repeated. Its reason is one of {@link net.statemesh.api.Reason}. */
+/**
+ * One event in a history, possibly repeated. Its reason is the Event's, which need not be in
+ * {@link net.statemesh.api.Reason}. In an audit trail, it is a verb.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HistoryEntry(

@@ -14,8 +14,9 @@ import net.statemesh.api.Annotations;
  * Classifies the annotations of an Ingress that were written for other ingress controllers or tools.
  *
  * <p>A guard is an annotation that restricts access. Routers cannot enforce it, so they refuse the Ingress's paths.
- * There is no complete list of controllers, so guards are recognized by the words in their names, in any domain. A
- * false match only blocks a path and reports why, while a missed guard would make the path public.
+ * There is no complete list of controllers, so guards are recognized by the words in their names, in any domain except
+ * those of known tools. A false match only blocks a path and reports why, while a missed guard would make the path
+ * public.
  */
 final class ForeignAnnotations {
     private static final Pattern OF_A_CONTROLLER = Pattern.compile(

@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The paths of an Ingress as routers serve them. A path whose configuration cannot be applied stays in the list and is
- * marked as {@link Refused}. Callers must check the Ingress's class, and which hosts the master has granted.
+ * marked as {@link Refused}. The list omits the paths of a canary Ingress, those of hosts that the project cannot use,
+ * and those beyond {@link #MAX_PATHS}. Callers must check the Ingress's class, and which hosts the master has granted.
  *
- * @param paths in the order in which they are written, default backends last
+ * @param paths branches first, then the spec's paths in order, then default backends
  * @param leftOut a warning for each part of the Ingress that is not served as written
  */
 public record IngressRules(List<IngressPath> paths, List<String> leftOut) {

@@ -51,7 +51,7 @@ public enum NodeLife {
 
     /**
      * Returns false while {@code Alive} is {@code Unknown}, which means that heartbeats are missing. Returns true
-     * otherwise, even for a node that never sent any.
+     * otherwise, even for a node that is dead or never sent any.
      */
     public static boolean isHeard(Node node) {
         return !Condition.UNKNOWN.equals(status(node, ConditionTypes.ALIVE));

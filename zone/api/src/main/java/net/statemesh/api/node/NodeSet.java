@@ -13,11 +13,12 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
 /**
- * The result of the election in which the blockchain chooses the nodes that may run a zone's replicas. It is stored in
- * the ConfigMap {@code statemesh-system/node-set}, which only the master writes. Node conditions and labels cannot hold
- * it, because nodes write those themselves.
+ * The result of the election in which the blockchain chooses the nodes that take a zone's new replicas. Running
+ * replicas stay on other nodes, unless those are jailed or have no tower. It is stored in the ConfigMap
+ * {@code statemesh-system/node-set}, which only the master writes. Node conditions and labels cannot hold it, because
+ * nodes write those themselves.
  *
- * @param epoch the chain's epoch at whose end the election took place; 0 for none
+ * @param epoch the chain's epoch at whose end the election took place; 0 for none, which admits every node
  * @param time the timestamp of the block at which it was read
  * @param seats the election status by node name
  */

@@ -62,8 +62,8 @@ public record Reservation(long cpuMillis, long memoryMib, long gpus, long storag
     }
 
     /**
-     * What a pod is charged for: its limits, and at least its requests. The limits of an init container count only
-     * while it runs.
+     * What a pod is charged for: its limits, and at least its requests. A container without a memory limit is charged
+     * as {@link #DEFAULT_MEMORY_LIMIT_BYTES} describes. The limits of an init container count only while it runs.
      */
     public static Reservation of(Pod pod) {
         return ofReplica(

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.project;
 
-/** The kind of nodes that a project's applications run on. */
+/**
+ * The kind of nodes that a project's applications run on. The scheduler compares it with the label
+ * {@link net.statemesh.api.Labels#NODE_PROFILE}, not with the hardware. Nodes that are reserved for the project match
+ * every profile.
+ */
 public enum Profile {
-    /** Bare metal and datacenter nodes. */
+    /** Nodes for high-performance computing. */
     HPC,
-    /** Nodes with a GPU. */
+    /** Nodes for GPU workloads. */
     GPU,
-    /** Every general-purpose node. */
+    /** General-purpose nodes, including those without the label. */
     CLOUD,
-    /** General-purpose nodes and the project's own. */
+    /** The same nodes as {@link #CLOUD}. */
     HYBRID,
-    /** Nodes close to users, including lite and virtual ones. */
+    /** Nodes close to users. */
     EDGE,
     /** Only the project's own nodes. */
     MYNODE

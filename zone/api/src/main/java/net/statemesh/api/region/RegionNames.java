@@ -30,7 +30,9 @@ public final class RegionNames {
     /** On a {@link #PEERS} ConfigMap: a JSON object with the state of each peer. */
     public static final String PEER_STATUS = ApiGroup.GROUP + "/peer-status";
 
-    /** On an application: the {@link FailoverProject} whose application of the same name shares its regional host name. */
+    /**
+     * On an application: the {@link FailoverProject} whose application of the same name shares its regional host name.
+     */
     public static final String FAILOVER = ApiGroup.GROUP + "/failover";
 
     /** On imported objects, and on remote pods as network policies see them: the zone that they come from. */

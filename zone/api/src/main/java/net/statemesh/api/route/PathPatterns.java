@@ -4,7 +4,10 @@ package net.statemesh.api.route;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes paths that were written as a glob, a template or a regular expression. Routers match only exact paths and prefixes. */
+/**
+ * Recognizes paths that were written as a glob, a template or a regular expression. Routers match only exact paths and
+ * prefixes.
+ */
 public final class PathPatterns {
     /**
      * Syntax that occurs only in patterns. Parentheses and an inner {@code $} do not count, because OData and others
@@ -24,7 +27,10 @@ public final class PathPatterns {
         return EVIDENT.matcher(path).find();
     }
 
-    /** Returns {@code /admin/} for {@code /admin/*}, which is how many load balancers write a prefix. Other paths are unchanged. */
+    /**
+     * Returns {@code /admin/} for {@code /admin/*}, which is how many load balancers write a prefix. Other paths are
+     * unchanged.
+     */
     public static String withoutFinalStar(String path) {
         return path.replaceFirst("/\\*\\*?$", "/");
     }

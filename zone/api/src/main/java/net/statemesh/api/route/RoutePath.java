@@ -18,9 +18,9 @@ public record RoutePath(
     private static final Pattern ESCAPE = Pattern.compile("%\\p{XDigit}{2}");
 
     /**
-     * Reads a path of the type Exact or Prefix. It is taken literally even if it looks like a pattern, unless it is
-     * {@code guarded} by a rule that restricts access. Such a pattern is refused, because as a literal path it would
-     * protect nothing.
+     * Reads a path of the type Exact or Prefix. A prefix may end with a slash and a star, and loses the star. Otherwise
+     * the path is taken literally even if it looks like a pattern, unless it is {@code guarded} by a rule that
+     * restricts access. Such a pattern is refused, because as a literal path it would protect nothing.
      */
     public static RoutePath ofLiteral(String written, boolean exact, boolean guarded) {
         String path = exact ? written : PathPatterns.withoutFinalStar(written);
@@ -47,8 +47,8 @@ public record RoutePath(
     }
 
     /**
-     * The path as clients send it: percent-encoded UTF-8 with upper-case hexadecimal digits. A prefix loses its final slash. Two routes compete for the
-     * same requests if their type and this form are equal.
+     * The path as clients send it: percent-encoded UTF-8 with upper-case hexadecimal digits. A prefix loses its final
+     * slash. Two routes compete for the same requests if their type and this form are equal.
      */
     public static String onTheWire(String path, boolean exact) {
         String whole = !exact && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The rules that a router applies to a route, and how configured paths are interpreted. Start with {@code RouteRules}. */
+/**
+ * The rules that a router applies to a route, and how configured paths are interpreted. Start with {@code RouteRules}.
+ */
 @NullMarked
 package net.statemesh.api.route;
 

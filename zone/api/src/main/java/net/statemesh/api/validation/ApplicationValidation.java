@@ -22,7 +22,10 @@ public final class ApplicationValidation {
 
     private ApplicationValidation() {}
 
-    /** Returns all violations, or an empty list if the application is valid. */
+    /**
+     * Returns all violations that it finds. The master separately checks the priority, the quota, free UDP ports,
+     * {@link KubeletValidation} and {@link PodAnnotations}.
+     */
     public static List<Violation> check(String name, ApplicationSpec spec, ZoneSettings zone, HostOwners owners) {
         ApplicationValidation validation = new ApplicationValidation();
         validation.name(name);

@@ -13,7 +13,7 @@ public interface HostOwners {
     /** Reports no holders, for clients that cannot see other projects. */
     HostOwners UNKNOWN = host -> Optional.empty();
 
-    /** Returns the name of another project whose application holds the host. */
+    /** Returns another project whose application or Ingress holds the host, or has a prior claim to it. */
     Optional<String> otherProjectWith(String host);
 
     /** Whether the host is reserved for the buckets of another project. */
@@ -21,7 +21,7 @@ public interface HostOwners {
         return false;
     }
 
-    /** Returns the other application of this project that already holds the entrypoint's host and path. */
+    /** Returns an older application of this project that has the entrypoint's host and path. */
     default Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return Optional.empty();
     }

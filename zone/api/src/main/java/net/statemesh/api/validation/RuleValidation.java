@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates {@link RouteRules}. Routers validate too, because they write these values into HTTP messages. */
 public final class RuleValidation {
-    /** The limit on an application's rules as JSON, which every router keeps in memory. */
+    /** The limit on an application's rules as JSON, which every router keeps in memory, and on each rule annotation. */
     public static final int MAX_CHARS = 64 << 10;
     /** The limit on the lines that one {@link HeaderRules} sets and adds. CORS lines do not count. */
     public static final int MAX_HEADER_CHARS = 8 << 10;

@@ -60,8 +60,8 @@ public final class RunnerPod {
     public static final String MIGRATE_FROM = "MIGRATE_FROM";
 
     /**
-     * Accepts connections once the guest executes, or once the import of {@link RunnerConfig#importOnly} is complete. The target of a live
-     * migration also connects here.
+     * Accepts connections once the guest executes, or once the import of {@link RunnerConfig#importOnly} is complete.
+     * The target of a live migration also connects here.
      */
     public static final int READY_PORT = 65_022;
 
@@ -89,7 +89,9 @@ public final class RunnerPod {
      */
     public static final int EXIT_REJECTED_EMPTY = 69;
 
-    /** Memory for QEMU, its translation cache and the runner. Page tables take a further 1/256 of the guest's memory. */
+    /**
+     * Memory for QEMU, its translation cache and the runner. Page tables take a further 1/256 of the guest's memory.
+     */
     private static final long OVERHEAD_BYTES = 256L << 20;
 
     private RunnerPod() {}

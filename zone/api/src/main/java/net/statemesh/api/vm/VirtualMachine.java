@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import net.statemesh.api.ApiGroup;
 import org.jspecify.annotations.Nullable;
 
-/** A guest operating system with persistent disks. It runs as the single replica of an Application with the same name. */
+/**
+ * A guest operating system with persistent disks. It runs as the single replica of an Application with the same name.
+ */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)
 @ShortNames({"vm", "vms"})

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The {@code VirtualMachine} resource, and the contract between the master and the runner in a virtual machine's pod. */
+/**
+ * The {@code VirtualMachine} resource, and the contract between the master and the runner in a virtual machine's pod.
+ */
 @NullMarked
 package net.statemesh.api.vm;
 

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 
-/** The progress and the result of restoring a volume from a snapshot or a backup. It stays in the status after the restore has completed. */
+/**
+ * The progress and the result of restoring a volume from a snapshot or a backup. It stays in the status after the
+ * restore has completed.
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RestoreStatus(
         @JsonPropertyDescription("VOLUME-ID#SNAPSHOT or URL#BACKUP.")

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshots, backups and health of a PersistentVolumeClaim of StateMesh's storage classes. It has the name of its
- * PersistentVolume, and outlives the claim by a week. The volume controller creates it and writes its status.
+ * PersistentVolume, and outlives the claim by a week unless {@code spec.purge} is set. The volume controller creates it
+ * and writes its status.
  */
 @Group(ApiGroup.GROUP)
 @Version(ApiGroup.VERSION)

@@ -44,7 +44,10 @@ public final class VolumeNames {
      */
     public static final String SOURCE = ApiGroup.GROUP + "/source";
 
-    /** Annotation of a new claim whose source is a folder with backups of several volumes: the name or id of the volume to restore. */
+    /**
+     * Annotation of a new claim whose source is a folder with backups of several volumes: the name or id of the volume
+     * to restore.
+     */
     public static final String SOURCE_VOLUME = ApiGroup.GROUP + "/source-volume";
 
     /** Annotation of a claim, and of a pod that uses it: the comma-separated nodes that have a volume replica. */

@@ -73,7 +73,7 @@ public record VolumeStatus(
         /** The volume is usable while its data is fetched from a snapshot or a backup. */
         @JsonProperty("Filling")
         FILLING,
-        /** The volume is usable, with fewer replicas than desired. */
+        /** The volume is usable, with fewer in-sync replicas than desired. */
         @JsonProperty("Degraded")
         DEGRADED,
         /** Reads and writes wait until the volume is available again. */
