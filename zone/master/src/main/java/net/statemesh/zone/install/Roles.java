@@ -23,7 +23,11 @@ import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
-/** The zone's RBAC roles. Each grants only the calls that its holder makes, which the {@code contract} tests record. */
+/**
+ * The zone's base RBAC roles, which {@link WorkloadPermissions} extends except on an existing cluster. They grant only
+ * the calls that their holders make, and what Kubernetes demands for those calls, such as holding a permission in order
+ * to grant it. The {@code contract} tests record both.
+ */
 public final class Roles {
     public static final String MASTER = "statemesh-master";
     public static final String INGRESS = SystemNames.ROUTER;
@@ -104,13 +108,13 @@ public final class Roles {
                 rule(RBAC, List.of("rolebindings"), FOLLOW),
                 named(rule(RBAC, "rolebindings", "create", "patch", "delete"), ConsoleNames.MEMBERS_ROLE),
                 named(rule(RBAC, "clusterroles", "bind"), ConsoleNames.MEMBERS_ROLE),
-                // RBAC lets the master grant only what it holds itself: an owner may get a project, and a deploy token
-                // its releases
                 rule(
                         RBAC,
                         List.of("clusterroles", "clusterrolebindings"),
                         List.of("list", "watch", "create", "patch", "delete")),
                 rule(RBAC, "roles", "list", "watch", "update"),
+                // RBAC lets the master grant only what it holds itself. Owners may get their project, and deploy
+                // tokens their releases.
                 rule(ApiGroup.GROUP, List.of("projects", "releases"), List.of("get")),
                 named(rule(RBAC, "clusterroles", "bind"), PROJECT_OWNER));
     }
@@ -179,8 +183,8 @@ public final class Roles {
     }
 
     /**
-     * Lets the master store the node set, and give each node or member service account a health key that only it can
-     * read.
+     * Lets the master store the node set, read the routers' traffic reports, and give each node or member service
+     * account a health key that only it can read.
      */
     static Role masterSecrets() {
         return role(

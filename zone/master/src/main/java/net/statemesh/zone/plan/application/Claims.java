@@ -23,8 +23,8 @@ import net.statemesh.api.validation.Violation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides between applications that compete for a host or for a project's application quota. The current holder wins,
- * and otherwise the oldest.
+ * Decides between applications that compete for a host, a path or a project's application quota. For a host or the
+ * quota, the current holder wins, and otherwise the oldest. For a path, the oldest always wins.
  */
 public final class Claims implements HostOwners {
     private static final Comparator<Application> BY_AGE = Comparator.comparing(
@@ -116,7 +116,8 @@ public final class Claims implements HostOwners {
 
     /**
      * The services that the zone runs for buckets and file systems do not count. Their pods and volumes do. A user can
-     * write the same label or owner reference, so only one that hands the application over to the master exempts it.
+     * write the same label or owner reference, so an application is exempt only if it also has the service's reserved
+     * name, in which case the master takes it over.
      *
      * @param fileSystems those of the application's project
      */
