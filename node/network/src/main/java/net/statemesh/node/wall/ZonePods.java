@@ -18,7 +18,10 @@ import net.statemesh.machine.Ipv4Range;
 
 /** Derives {@link PodGroup}s from pods and from the EndpointSlices that list a zone's pods. */
 public final class ZonePods {
-    /** Marks the EndpointSlices that belong to no Service and carry the labels of their pods. */
+    /**
+     * With the value {@link #POD_GROUPS}, this label marks the EndpointSlices that belong to no Service and carry the
+     * labels of their pods.
+     */
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
     private static final String POD_GROUPS = "pod-groups";
