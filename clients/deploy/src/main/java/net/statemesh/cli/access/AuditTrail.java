@@ -21,8 +21,9 @@ import net.statemesh.cli.client.TokenAccounts;
 
 /**
  * Who changed what in one namespace. The trail is stored in Histories of the kind {@code Audit}, which members can read
- * and cannot write, and from which the master removes entries after 30 days. New entries go to {@code audit.current},
- * which is copied when it is full. Concurrent writers are detected by its resourceVersion.
+ * and cannot write. New entries go to {@code audit.current}, which is archived when it is full. Concurrent writers are
+ * detected by its resourceVersion. The master removes entries after 30 days, and {@link #append} drops the oldest
+ * archives beyond {@link #MAX_ENTRIES}.
  */
 public record AuditTrail(ApiClient api, String namespace) {
     private static final int SEGMENT_ENTRIES = AuditHistories.MAX_ENTRIES;

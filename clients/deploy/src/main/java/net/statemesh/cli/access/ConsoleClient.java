@@ -48,7 +48,9 @@ public record ConsoleClient(URI url, Optional<String> authorityPem) {
         return new ConsoleClient(URI.create(ConsoleNames.url(UserObjects.zone(api))), authorityPem);
     }
 
-    /** Returns the response's document, which is missing if there is none. Every failure is a {@link StateMeshException}. */
+    /**
+     * Returns the response's JSON, or a missing node for an empty body. Every failure is a {@link StateMeshException}.
+     */
     public JsonNode call(String method, String path, @Nullable String token, JsonNode body) {
         byte[] content = body.toString().getBytes(UTF_8);
         String head = method + " " + path + " HTTP/1.1\r\nHost: " + url.getAuthority()

@@ -19,7 +19,10 @@ public record LoginRequest(String id) {
         return new LoginRequest(Secrets.digest(verifier));
     }
 
-    /** The user copies this code from the terminal to the browser, so that merely opening another user's link approves nothing. */
+    /**
+     * The user copies this code from the terminal to the browser, so that merely opening another user's link approves
+     * nothing.
+     */
     public String code() {
         byte[] digest = HexFormat.of().parseHex(Secrets.digest("code " + id));
         StringBuilder code = new StringBuilder();

@@ -17,8 +17,8 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
 
 /**
- * The logins of the service accounts in one namespace. A login is an empty Secret and a token that is bound to it, so deleting the Secret
- * revokes the token on every API server. The token itself is not stored.
+ * The logins of the service accounts in one namespace. A login is an empty Secret and a token that is bound to it, so
+ * deleting the Secret revokes the token on every API server. The token itself is not stored.
  */
 public record Logins(ApiClient api, String namespace) {
     /** Marks a Secret that is useless after the time in its annotation of the same name. */
@@ -27,7 +27,7 @@ public record Logins(ApiClient api, String namespace) {
     /** Kubernetes issues no token for a shorter time. */
     public static final Duration SHORTEST = Duration.ofMinutes(10);
 
-    /** A further login of the same user and kind replaces the oldest one. */
+    /** A login beyond this number revokes the oldest one of the same user and kind. */
     public static final int MAX_PER_KIND = 20;
 
     private static final String USER = ApiGroup.GROUP + "/login-of";

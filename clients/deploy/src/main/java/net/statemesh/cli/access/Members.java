@@ -16,7 +16,10 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.TokenAccounts;
 
-/** The members of a project. They are RoleBindings, so the API server decides who may change them, and audits each change. */
+/**
+ * The members of a project. All but the primary owner are RoleBindings, so the API server decides who may change them,
+ * and audits each change.
+ */
 public record Members(ApiClient api, String project) {
     private static final String RBAC = "rbac.authorization.k8s.io";
 
@@ -46,7 +49,7 @@ public record Members(ApiClient api, String project) {
                 .toList();
     }
 
-    /** Returns the strongest role of a user who can read the Project. */
+    /** Returns the strongest role of a user who can read the Project, or viewer if no binding is visible. */
     public ProjectRole roleOf(String user, JsonNode projectObject) {
         return isPrimaryOwner(user, projectObject)
                 ? ProjectRole.OWNER
@@ -61,7 +64,10 @@ public record Members(ApiClient api, String project) {
                         .orElse(ProjectRole.VIEWER);
     }
 
-    /** Any owner can add any user to a project, so a user's own projects come first and are the ones selected by default. */
+    /**
+     * Any owner can add any user to a project, so a user's own projects come first and are the ones selected by
+     * default.
+     */
     public static Comparator<JsonNode> ownFirst(String user) {
         return Comparator.comparing((JsonNode each) -> !isPrimaryOwner(user, each))
                 .thenComparing(Members::nameOf);
@@ -96,7 +102,8 @@ public record Members(ApiClient api, String project) {
     }
 
     /**
-     * Removes the caller. The bindings are read with the caller's permissions, and deleted with those of another client.
+     * Removes the caller. The bindings are read with the caller's permissions, and deleted with those of another
+     * client.
      *
      * @return the names of the deleted bindings
      */

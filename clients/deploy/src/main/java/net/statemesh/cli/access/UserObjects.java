@@ -38,7 +38,7 @@ public final class UserObjects {
         return new SignInSettings(storedSettings(api));
     }
 
-    /** Applies a change to the stored settings, unless the result is invalid. */
+    /** Applies a change to the stored settings, and throws if the result is invalid. A conflict repeats the change. */
     public static SignInSettings changeSettings(ApiClient api, Consumer<Map<String, String>> change) {
         return Conflicts.retry(() -> {
             Optional<JsonNode> stored = api.find(SETTINGS);

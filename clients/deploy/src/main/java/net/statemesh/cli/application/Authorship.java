@@ -8,8 +8,9 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.SelfReviews;
 
 /**
- * Records on an application who changed it, by the name under which the API server knows the caller. Kubernetes itself records only the
- * field manager. The embedded API server adds an annotation of its own, which a client cannot forge and which takes precedence.
+ * Records on an application who changed it, by the name under which the API server knows the caller. Kubernetes itself
+ * records only the field manager. The embedded API server, or an admission policy, adds an annotation of its own, which
+ * a client cannot forge and which takes precedence.
  */
 public final class Authorship {
     private Authorship() {}

@@ -41,7 +41,10 @@ public final class LogFollower {
         this.print = print;
     }
 
-    /** Follows the logs until this thread is interrupted. That does not stop the readers. */
+    /**
+     * Follows the logs until this thread is interrupted, which does not stop the readers. An API error is thrown only
+     * while no log is being followed.
+     */
     public void follow(ApiClient api, String pods) {
         long pauseNanos = FIRST_PAUSE_NANOS;
         while (!Thread.currentThread().isInterrupted()) {

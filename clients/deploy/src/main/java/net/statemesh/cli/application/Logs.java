@@ -73,7 +73,7 @@ public final class Logs {
 
     /**
      * Returns the last lines of {@code replica} or, if that is empty, of the first replica that has any. Falls back to
-     * the log from before a restart.
+     * the log from before a restart. An API error is returned as a line.
      */
     public List<String> last(String application, String replica, int lines) {
         try {
@@ -105,7 +105,10 @@ public final class Logs {
         return lines;
     }
 
-    /** Passes on each line as it arrives, until the stream closes. */
+    /**
+     * Passes on each line as it arrives, until the stream closes. A stream that breaks adds a last line instead of
+     * throwing.
+     */
     public void follow(Source source, String query, Consumer<Line> to) {
         String path = ApiPaths.pod(project, source.pod()) + "/log?timestamps=true&container="
                 + ApiPaths.encode(source.container()) + query;

@@ -15,8 +15,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiPaths;
 
 /**
- * Says what a rollout's file systems and volumes are waiting for. The first file system of a zone takes minutes. One
- * instance serves one wait, on the waiting thread.
+ * Reports what a rollout's file systems and volumes are waiting for, and fails the wait if a file system has failed.
+ * The first file system of a zone takes minutes. One instance serves one wait, on the waiting thread.
  */
 final class MountProgress {
     static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -43,8 +43,8 @@ final class MountProgress {
     }
 
     /**
-     * Shows the causes that are new, and throws if a file system has failed. A kubelet does not report them in the pod,
-     * so a file system's own status comes first.
+     * Shows the causes that are new. A file system's own status comes first, because a kubelet does not report the
+     * cause in the pod.
      */
     void show(JsonNode application) {
         looks++;
@@ -83,7 +83,9 @@ final class MountProgress {
                 + status.map(found -> found.path("message").textValue()).orElse("It is being created."));
     }
 
-    /** A file system that has been ready can still be mounted while it rejects a change. */
+    /**
+     * A file system with a bucket has been ready before. It can still be mounted, even if a later change has failed.
+     */
     private void requireNotFailed(String name, JsonNode fileSystem) {
         JsonNode status = fileSystem.path("status");
         if (!status.path("phase").asText().equals("Failed")

@@ -15,7 +15,7 @@ import net.statemesh.cli.client.ClientErrors;
 public final class ProjectDependents {
     private ProjectDependents() {}
 
-    /** For deciding on a change. A question fails if the caller may not list a kind that it needs. */
+    /** For deciding on a change. A lookup throws if the caller may not list a kind that it needs. */
     public static Dependents read(ApiClient api, String project) {
         return of(project, api::list);
     }

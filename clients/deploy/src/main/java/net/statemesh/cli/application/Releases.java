@@ -16,7 +16,7 @@ public record Releases(ApplicationView application, List<ReleaseView> all) {
                         new SelfReviews(applications.api()).releases(applications.project(), application.id())));
     }
 
-    /** Finds the release with this number, or for null the previous release that served. */
+    /** Finds the release with this number or, for null, the newest one that served, other than the current one. */
     public ReleaseView rollbackTarget(@Nullable Long to) {
         long current = application.object().at("/status/release/number").asLong();
         Optional<ReleaseView> found = to == null

@@ -61,8 +61,8 @@ public final class Rollout {
 
     /**
      * Waits until the master has observed {@code generation} and the phase is {@code wanted}, and returns the
-     * application. Replicas that the spend limit holds back cause a warning, and are not waited for. Throws if the
-     * change fails, is rolled back or times out, or if the application is deleted.
+     * application. If the spend limit admits only some replicas, it waits for those and warns. Throws if the change
+     * fails, is rolled back or times out, if a file system that it mounts fails, or if the application is deleted.
      */
     public ApplicationView await(String name, long generation, Phase wanted, Duration timeout) {
         AtomicReference<RolloutVerdict.Underway> last =

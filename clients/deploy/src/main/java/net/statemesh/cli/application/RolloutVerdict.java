@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of one change of an application, as a pure function of its status. */
 sealed interface RolloutVerdict {
-    /** Reasons that waiting does not resolve. */
+    /**
+     * Reasons that waiting does not resolve. If the master can roll back, only {@link #NOT_CAUSED_BY_RELEASE} apply.
+     */
     Set<String> TERMINAL = Set.of(
             Reason.IMAGE_PULL_FAILED,
             Reason.CRASH_LOOPING,
@@ -63,7 +65,6 @@ sealed interface RolloutVerdict {
             Reason.HOST_TAKEN,
             Reason.INVALID);
 
-    /** The application has reached the wanted phase. */
     record Reached(List<String> urls) implements RolloutVerdict {}
 
     /** The admitted replicas serve the change, and the spend limit holds back the others. */

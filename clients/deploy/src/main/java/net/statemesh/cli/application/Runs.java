@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists and follows the runs of one project. */
 public record Runs(ApiClient api, String project) {
-    /** Added to a run's timeout. It only elapses if the master, which enforces that timeout, is unavailable. */
+    /**
+     * Added to a run's timeout in the wait for its start. It only elapses if the master, which enforces that timeout,
+     * is unavailable.
+     */
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(2);
@@ -76,7 +79,10 @@ public record Runs(ApiClient api, String project) {
                         List.of("statemesh runs list")));
     }
 
-    /** Streams a run's output and returns its exit code. Each line is passed on once, even if the connection breaks. */
+    /**
+     * Streams a run's output and returns its exit code. Each line is passed on once, even if the connection breaks.
+     * Throws if the run does not start, or is cancelled, lost or timed out.
+     */
     public int follow(RunView first, DeployListener listener, Consumer<String> output) {
         RunView run = awaitStart(first, listener);
         LogPosition position = new LogPosition();

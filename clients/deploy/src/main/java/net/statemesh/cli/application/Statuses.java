@@ -26,7 +26,6 @@ public final class Statuses {
         return bind(object.path("spec"), ApplicationSpec.class);
     }
 
-    /** Returns the spec that a Release stores. */
     public static ApplicationSpec template(JsonNode release) {
         return bind(release.at("/spec/template"), ApplicationSpec.class);
     }

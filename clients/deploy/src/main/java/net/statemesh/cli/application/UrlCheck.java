@@ -6,13 +6,17 @@ import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.cli.url.FirstAnswer;
 
-/** Checks that a serving application is reachable at its URL. */
+/**
+ * Checks that a serving application is reachable at its generated URL, whose host begins with {@code NAME-ID}. A URL
+ * that is not routed in time fails the command, although the change stays. An error response is only a warning, as is a
+ * check that {@link FirstAnswer} skips because of DNS or an unknown CA.
+ */
 public final class UrlCheck {
     private UrlCheck() {}
 
     /**
-     * Waits for the first response at the generated name. Custom hosts are skipped, because they may have no DNS record
-     * yet.
+     * Waits at most {@link FirstAnswer#PATIENCE}, and not at all without a generated HTTPS URL or a ready replica.
+     * Custom hosts are skipped, because they may have no DNS record yet.
      */
     public static void await(
             FirstAnswer firstAnswer, ApplicationView application, DeployListener listener, Duration within) {

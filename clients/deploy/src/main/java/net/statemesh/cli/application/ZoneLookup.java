@@ -20,6 +20,7 @@ public final class ZoneLookup {
         return api.get("/version").path("gitVersion").asText().endsWith("+statemesh");
     }
 
+    /** Reads only the name, domain, ports and registry. The other fields are empty or have their defaults. */
     public static ZoneSettings settings(ApiClient api) {
         JsonNode data = api.find(ApiPaths.zoneSettings())
                 .orElseThrow(() -> new StateMeshException(

@@ -100,7 +100,10 @@ public final class BillingApi implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
     }
 
-    /** Returns the zone's own chain through this service, which also works outside the mesh. Empty if the zone settles on a shared chain. */
+    /**
+     * Returns the zone's own chain through this service, which also works outside the mesh. Empty if the zone settles
+     * on a shared chain.
+     */
     public Optional<Chain> ownChain() {
         return get("/v1/zone").path("ownChain").asBoolean()
                 ? Optional.of(new Chain(

@@ -63,11 +63,11 @@ public final class CostEstimate {
     }
 
     /**
-     * Checks a change before it is written. One that does not raise the cost always passes, and an autoscaled
-     * application counts with its fewest replicas.
+     * Checks a change before it is written. It always passes if it does not raise the cost, or if the project is
+     * paused. An autoscaled application counts with its fewest replicas.
      *
      * @return a warning if the project's funds do not cover the change, or could not be read
-     * @throws StateMeshException if its spend limit does not
+     * @throws StateMeshException if its spend limit does not cover the change
      */
     public Optional<String> admit(List<ApplicationSpec> before, List<ApplicationSpec> after) {
         long replaced = total(before, Autoscaling::minReplicas);
@@ -131,7 +131,6 @@ public final class CostEstimate {
         return cap.map(prices -> prices.hourlyMicros(reservation(spec))).orElse(null);
     }
 
-    /** The line for the plan of a deploy. */
     public Optional<String> line(ApplicationSpec spec) {
         return cap.map(prices -> "Cost: at most " + Amounts.format(prices.hourlyMicros(reservation(spec)))
                 + " per hour, plus $" + prices.dollars(Meter.EGRESS) + " per GiB sent to clients." + limitHint(spec));

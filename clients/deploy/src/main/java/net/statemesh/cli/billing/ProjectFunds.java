@@ -17,7 +17,7 @@ public record ProjectFunds(JsonNode account) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final long HELD_PERIODS = 2;
 
-    /** Returns empty if the zone is not billed, the service does not respond, or the project does not exist. */
+    /** Returns empty if the zone is not billed, the project does not exist, or the account cannot be read. */
     public static Optional<ProjectFunds> find(ApiClient api, String project) {
         try {
             return read(api, project);
@@ -79,7 +79,10 @@ public record ProjectFunds(JsonNode account) {
                 : pauseByWallet(0);
     }
 
-    /** Throws if the spend limit does not cover a higher cost. Returns a warning if the funds do not. */
+    /**
+     * Throws if the spend limit does not cover this cost for two billing periods. Returns a warning if the funds do
+     * not, unless the zone pays. A paused project always passes.
+     */
     Optional<String> admit(long hourlyMicros) {
         long required = requiredMicros(hourlyMicros);
         if (!isPaused() && !limitCovers(hourlyMicros)) {

@@ -6,7 +6,7 @@ import net.statemesh.api.error.ErrorKind;
 
 /** What can go wrong with a build in the zone, apart from the build's own steps. */
 public final class BuildErrors {
-    /** The zone has no builder image. */
+    /** The zone has no builder image, or cannot be asked for it. */
     public static final ErrorCode UNAVAILABLE = new ErrorCode("SM-SOURCE-010", ErrorKind.PLATFORM);
     /** The caller may not run Jobs in the project. */
     public static final ErrorCode NOT_ALLOWED = new ErrorCode("SM-SOURCE-011", ErrorKind.NOT_AUTHORISED);

@@ -41,7 +41,7 @@ public record BuildSettings(
                 SourceKind.DOCKERFILE, dockerfile, target, arguments, null, null, null, null, null, false);
     }
 
-    /** Fixes the result of the detection, for a builder that receives only some of the files. */
+    /** Pins the result of the detection, for a builder that receives only some of the files. */
     public BuildSettings detected(SourceKind found, @Nullable String foundDockerfile) {
         return new BuildSettings(
                 found,

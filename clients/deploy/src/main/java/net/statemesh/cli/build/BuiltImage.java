@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a build.
  *
  * @param image the name by which nodes pull it
- * @param exposedPorts the TCP ports that it declares with {@code EXPOSE}
+ * @param exposedPorts the TCP ports that it declares with {@code EXPOSE}, if the user's Dockerfile built it
  * @param volumes the paths that it declares with {@code VOLUME}
  * @param detected null if the sources were not read, as in the preview of a build in the zone
  */
@@ -47,7 +47,7 @@ public record BuiltImage(
      * What the sources say about the application.
      *
      * @param plan the field {@code build} of the JSON output
-     * @param port where the application listens; 0 if the sources do not say
+     * @param port where the application listens; 0 for a Dockerfile, and for a worker without a port
      * @param releaseCommand the release line of the Procfile, or empty
      * @param needsPort whether it is built by a Dockerfile that does not set PORT
      */

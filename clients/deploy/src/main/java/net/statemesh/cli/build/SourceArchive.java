@@ -72,7 +72,7 @@ public record SourceArchive(BuildSettings settings, List<Entry> entries, boolean
                 .sum();
     }
 
-    /** Writes a tar archive and closes the stream. It has no owners or times. */
+    /** Writes a tar archive without times. It closes the stream only if it succeeds. */
     public void writeTo(OutputStream out) throws IOException {
         TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);

@@ -80,7 +80,10 @@ public final class ZoneRegistry {
                 pushAddress(), ClientTls.context(api.who()), api.who().token());
     }
 
-    /** buildah would send the token to any token service that a registry names, so it gets the token only for the zone's own registry. */
+    /**
+     * buildah would send the token to any token service that a registry names, so it gets the token only for the zone's
+     * own registry.
+     */
     public DockerfileBuild.Credentials credentials() {
         Kubeconfig who = api.who();
         try (Registry registry = Registry.secure(pushAddress(), ClientTls.context(who))) {

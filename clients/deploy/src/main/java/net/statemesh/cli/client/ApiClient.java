@@ -77,7 +77,6 @@ public final class ApiClient implements AutoCloseable {
         return builder.build();
     }
 
-    /** Returns the kubeconfig with which this client authenticates. */
     public Kubeconfig who() {
         return who;
     }

@@ -27,7 +27,6 @@ final class ApiFailures {
 
     private ApiFailures() {}
 
-    /** Returns the error for a response with status 400 or higher. */
     static StateMeshException of(int status, JsonNode body, String path, Kubeconfig who) {
         String message = body.path("message").asText();
         Matcher own = OWN_CODE.matcher(message);

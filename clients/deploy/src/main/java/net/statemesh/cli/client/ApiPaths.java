@@ -118,7 +118,6 @@ public final class ApiPaths {
         return CORE + "/namespaces/" + SystemNames.NAMESPACE + "/configmaps/" + SystemNames.ZONE_CONFIG_MAP;
     }
 
-    /** Percent-encodes a path segment or query value. */
     public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -19,7 +19,10 @@ public final class Conflicts {
 
     private Conflicts() {}
 
-    /** Calls {@code attempt} until it ends without a conflict. It must read the object again each time. */
+    /**
+     * Calls {@code attempt} until it has no conflict, and throws the conflict after {@code MAX_ATTEMPTS}. It must read
+     * the object again each time.
+     */
     public static <T> T retry(Supplier<T> attempt) {
         return retryWhile(() -> true, attempt);
     }

@@ -22,7 +22,6 @@ public final class Discovery {
     private final ApiClient api;
     private final Map<String, Map<String, Resource>> known = new HashMap<>();
 
-    /** The API resource of a kind. */
     public record Resource(String apiVersion, String plural, boolean namespaced) {
         /** Returns the collection's path. Cluster-scoped kinds ignore the namespace. */
         public String collection(String namespace) {

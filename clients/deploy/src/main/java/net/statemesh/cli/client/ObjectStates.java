@@ -25,7 +25,6 @@ public final class ObjectStates {
     private final ApiClient api;
     private final String selected;
 
-    /** Follows the object {@code name} in the collection at {@code path}. */
     public ObjectStates(ApiClient api, String path, String name) {
         this.api = api;
         this.selected = path + "?fieldSelector=" + ApiPaths.encode("metadata.name=" + name);

@@ -130,7 +130,7 @@ public final class RemoteCommand implements AutoCloseable {
 
     /**
      * Waits for the command and returns its exit code. If it could not start, prints why and returns 126 or 127, as a
-     * shell does.
+     * shell does. Throws if the connection closes without a result.
      */
     public int exitCode() {
         byte[] result = receiver.ended.join();

@@ -37,7 +37,10 @@ public record SelfReviews(ApiClient api) {
         }
     }
 
-    /** Whether the caller has a permission on a resource of StateMesh. An empty project means the whole zone, an empty name any object. */
+    /**
+     * Whether the caller has a permission on a resource of StateMesh. An empty project means the whole zone, an empty
+     * name any object.
+     */
     public boolean may(String verb, String resource, String project, String name) {
         ObjectNode review = object(AUTHORIZATION, "SelfSubjectAccessReview");
         review.withObject("/spec/resourceAttributes")
@@ -72,7 +75,10 @@ public record SelfReviews(ApiClient api) {
                 .toList();
     }
 
-    /** The releases of an application. A deploy token cannot list releases, because a list would include those of other applications. */
+    /**
+     * The releases of an application. A deploy token cannot list releases, because a list would include those of other
+     * applications.
+     */
     public List<JsonNode> releases(String project, String applicationId) {
         String selected = ApiPaths.releases(project, applicationId);
         if (api.who().token() == null || may("list", "releases", project, "")) {

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 import net.statemesh.machine.TcpProbe;
 
 /**
- * Tries the other addresses of an API server's name when the first is down, as kubectl does. The JDK's HTTP client
- * tries only the first. The address is chosen once, when an {@link ApiClient} is created.
+ * Tries the other IPv4 addresses of an API server's name when the first is down, as kubectl does. The JDK's HTTP client
+ * tries only the first. It applies only to an HTTPS URL with a port and no proxy. The address is chosen once, when an
+ * {@link ApiClient} is created.
  */
 final class ServerFailover {
     private ServerFailover() {}

@@ -15,7 +15,8 @@ import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service accounts of one namespace that stand for users or deploy tokens. Each has one token, and deleting the account revokes it.
+ * The service accounts of one namespace that stand for users or deploy tokens. This class issues one token for each,
+ * and {@code Logins} issues further ones for users. Deleting an account revokes all of its tokens.
  */
 public record TokenAccounts(ApiClient api, String namespace) {
     /** Kubernetes issues no token for a shorter time. */

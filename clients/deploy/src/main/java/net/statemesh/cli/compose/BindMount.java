@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 
 /**
  * Decides what a bind mount becomes. Nodes are other machines, so nothing can be mounted from the user's own:
- * configuration is copied, a data folder becomes a volume, and the rest is refused. Refusals are findings, not
- * exceptions. {@link ServiceMounts} checks the target and applies the decision.
+ * configuration is copied, a data folder becomes a volume, and time zone files are ignored. Other host paths and other
+ * writable folders are refused. Refusals are findings, not exceptions. {@link ServiceMounts} checks the target and
+ * applies the decision.
  */
 record BindMount(ProjectFiles project, Value mount) {
     private static final int MAX_DEPTH = 16;
@@ -30,7 +31,6 @@ record BindMount(ProjectFiles project, Value mount) {
     private static final Pattern FILE_NAME =
             Pattern.compile(".+\\.(?!d$)[A-Za-z]\\w{0,7}|[A-Z]\\w*file|\\.env|\\.htpasswd");
 
-    /** What the mount becomes. */
     sealed interface Use {}
 
     /** The mount is ignored or refused, and a finding says so. */
@@ -88,8 +88,8 @@ record BindMount(ProjectFiles project, Value mount) {
     }
 
     /**
-     * A writable folder holds data if Docker would create it, or if it is named like data. The name keeps the decision the same after a
-     * local {@code docker compose up} has filled the folder.
+     * A writable folder holds data if Docker would create it, or if it is named like data. The name keeps the decision
+     * the same after a local {@code docker compose up} has filled the folder.
      */
     private boolean holdsData(Path path, FileTree.Entry entry) {
         if (isReadOnly()

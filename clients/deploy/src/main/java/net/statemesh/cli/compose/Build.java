@@ -24,7 +24,6 @@ public record Build(
      */
     public record Layer(String image, Map<String, Path> mounts) {}
 
-    /** Creates a Dockerfile build. */
     public Build(Path context, BuildOptions options) {
         this(context, options, null);
     }

@@ -4,7 +4,10 @@ package net.statemesh.cli.compose;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
 
-/** Finds a path whose storage would change between a volume and a file system. The service would then start without its data. */
+/**
+ * Finds a path whose storage would change between a volume and a file system. The service would then start without its
+ * data.
+ */
 public final class ChangedSharing {
     private ChangedSharing() {}
 

@@ -82,7 +82,10 @@ public final class ComposeProject {
                         || fileName.matches("(.*/)?(docker-)?compose[^/]*"));
     }
 
-    /** Reads a project. It throws for invalid YAML; other problems become findings of {@link Translation}. */
+    /**
+     * Reads a project. It throws for invalid YAML and past the size limit; other problems become findings of
+     * {@link Translation}.
+     */
     public static ComposeProject read(Input input, FileTree tree) {
         return read(input, tree, MAX_CHARS);
     }

@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 
-/** Reads the files of {@code --env-file} for a single application, with the same syntax as a compose project's {@code .env}. */
+/**
+ * Reads the files of {@code --env-file} for a single application, with the syntax of a compose project's {@code .env}.
+ * The shell's variables are not visible, and a plain reference to an unset variable is an error.
+ */
 public final class EnvFiles {
     private EnvFiles() {}
 

@@ -13,10 +13,8 @@ import java.util.Set;
 public interface FileTree {
     Entry at(Path path);
 
-    /** The result of looking up a path. */
     sealed interface Entry {}
 
-    /** The path does not exist. */
     record Missing() implements Entry {}
 
     /** A regular file that is too large to be read into memory. */

@@ -10,8 +10,9 @@ import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.yaml.ExpansionLimit;
 
 /**
- * Collects findings, so that the user sees all of them at once. {@code stop} and {@code refuse} block the deploy but
- * return normally, so the caller continues with a placeholder. A {@code note} only warns. It is not thread-safe.
+ * Collects findings up to a limit, so that the user sees them together. {@code stop} and {@code refuse} block the
+ * deploy but return normally, so the caller continues with a placeholder. A {@code note} only warns. It is not
+ * thread-safe.
  */
 final class Findings {
     private static final int MAX_FINDINGS = 1000;
@@ -67,7 +68,6 @@ final class Findings {
         stop(value, "it is " + value.shown(), "the accepted value is " + accepted);
     }
 
-    /** Reports a reference to an undeclared name. */
     void unknown(Value at, String kind, String name, Collection<String> known) {
         stop(
                 at,

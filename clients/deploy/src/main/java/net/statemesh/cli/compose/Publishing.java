@@ -11,8 +11,8 @@ import net.statemesh.api.application.PortSpec;
 
 /**
  * Collects a service's ports and chooses the one that gets a public address. Under Compose a published port is usually
- * reachable from one machine, but here it would be open to the internet. Therefore only a port that is known to serve
- * HTTP is chosen, and a note reports every decision that the file did not request.
+ * reachable from one machine, but here it would be open to the internet. Therefore it chooses only a port that is
+ * declared as HTTP or is a usual web port, and a note reports every decision that the file did not request.
  *
  * <p>It rejects protocols other than TCP and UDP, and {@link Translation} checks the targets' range. Published ports
  * and addresses are only hints: nothing binds to them.

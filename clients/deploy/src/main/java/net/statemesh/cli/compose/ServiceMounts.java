@@ -35,7 +35,9 @@ final class ServiceMounts {
     private static final long DEFAULT_SCRATCH_BYTES = 1L << 30;
     private static final Pattern TMPFS_SIZE = Pattern.compile("[:,]size=([^,]*)");
 
-    /** An anonymous volume there only keeps the image's files visible below a source mount. */
+    /**
+     * Dependency and build folders. An anonymous volume at one only keeps a source mount from hiding the image's files.
+     */
     private static final Pattern DEPENDENCIES = Pattern.compile(
             ".*/(node_modules|vendor|\\.?venv|__pycache__|target|dist|build|obj|bin|deps|_build|\\.(next|nuxt|angular|svelte-kit|bundle|gradle))");
 

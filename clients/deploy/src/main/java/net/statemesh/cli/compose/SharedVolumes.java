@@ -36,13 +36,19 @@ final class SharedVolumes {
         folders.forEach((mount, folder) -> dataFolders.add(new DataFolder(service, mount, folder)));
     }
 
-    /** Whether a named volume becomes a file system, because the file says so or because several replicas mount it. */
+    /**
+     * Whether a named volume becomes a file system: as {@code x-statemesh.shared} says, or else if several replicas
+     * mount it.
+     */
     boolean isFileSystem(String volume) {
         Value stated = project.get("volumes", volume, "x-statemesh", "shared");
         return stated.isTrue() || (!stated.isFalse() && replicasWith(volume) > 1);
     }
 
-    /** Services without a profile count even if they are not deployed now, so that deploying a single service gives the same result. */
+    /**
+     * Services without a profile count even if they are not deployed now, so that deploying a single service gives the
+     * same result.
+     */
     private long replicasWith(String volume) {
         return project.get("services").fields().entrySet().stream()
                 .filter(service -> selected.contains(service.getKey())
@@ -88,7 +94,10 @@ final class SharedVolumes {
         }
     }
 
-    /** Another service whose data folder contains this mount's source. Of two that mount the same folder, the first is its owner. */
+    /**
+     * Another service whose data folder contains this mount's source. Of two that mount the same folder, the first is
+     * its owner.
+     */
     private Optional<String> ownerOfFolder(String service, Value mount) {
         Path source = project.files().path(mount.get("source"));
         return dataFolders.stream()

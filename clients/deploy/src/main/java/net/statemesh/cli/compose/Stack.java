@@ -25,7 +25,7 @@ import net.statemesh.api.application.PortSpec;
  * @param declared the names of all services of the file, including those that are not deployed now
  */
 public record Stack(String name, List<Workload> workloads, Set<String> declared, List<Finding> findings) {
-    /** The label with the stack's name, on every object that is written for a compose file. */
+    /** The label with the stack's name, on its Applications and Services. Its Secrets and Runs do not have it. */
     public static final String LABEL = ApiGroup.GROUP + "/compose-project";
 
     /** The label with the name of the workload that an object belongs to. */

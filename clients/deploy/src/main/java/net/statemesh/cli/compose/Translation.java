@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a compose project into a {@link Stack}. It writes nothing. Mistakes are returned as findings, so the
- * caller must look for blocking ones. It validates each selected service as an Application, but not against objects
- * that exist in the zone.
+ * caller must look for blocking ones. Only the project's size limit throws. It validates each selected service as an
+ * Application, but not against objects that exist in the zone.
  */
 public final class Translation {
     /** Matches proxies that resolve a name only at startup. */
@@ -87,7 +87,7 @@ public final class Translation {
             ZoneSettings zone,
             boolean embedded,
             SecretKeeper keeper) {
-        // Translating a misread file would report spurious errors.
+        // A blocking finding from reading skips the translation, which would report spurious errors.
         List<Workload> workloads = project.findings().stopped()
                 ? List.of()
                 : new Translation(project, new Selection(project, profiles, only), embedded, keeper).workloads(zone);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The Application that a service becomes. For a service that runs once, it has no replicas and only defines the run.
  *
  * @param name its name in the zone
- * @param spec has the image {@link #UNBUILT} until its {@code build} is done
+ * @param spec until its {@code build} is done, has the image {@link #UNBUILT}, or the base image of a layer
  * @param needs the workloads that must serve, or have completed, before it is written
  */
 public record Workload(
@@ -26,9 +26,9 @@ public record Workload(
     public enum Life {
         /** The service has completed. */
         ONCE,
-        /** The service has failed, but is restarted anyway. */
+        /** The exit is a failure. The zone restarts the service, although the file does not ask for that. */
         LASTING,
-        /** The file asks for restarts, on which many services rely until their database is up. */
+        /** The file asks for restarts, so a deploy tolerates a few. Many services exit until their database is up. */
         RESTARTING
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param port where the application listens; it gets a public URL
  * @param protocol of that port, which decides how its readiness is probed
  * @param replicas also turns autoscaling off
- * @param secretEnv variables that are stored in a Secret; {@code env} takes precedence
+ * @param secretEnv variables that are stored in a Secret; {@code env} and {@code unsetEnv} take precedence
  * @param edits further changes, applied last and in this order
  */
 public record AppSettings(

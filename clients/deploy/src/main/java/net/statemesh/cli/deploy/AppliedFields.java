@@ -14,8 +14,8 @@ final class AppliedFields {
     private AppliedFields() {}
 
     /**
-     * Copies the labels and annotations that this CLI applied earlier. Server-side apply removes what a field manager stops sending, and a
-     * command that changes only the spec must not do that.
+     * Copies the labels and annotations that this CLI applied earlier. Server-side apply removes what a field manager
+     * stops sending, and a command that changes only the spec must not do that.
      */
     static void keepMetadata(JsonNode before, ObjectNode manifest) {
         for (String map : List.of("labels", "annotations")) {
@@ -29,7 +29,7 @@ final class AppliedFields {
         }
     }
 
-    /** A compose service stays part of its stack, also when a manifest describes it for once. */
+    /** Keeps a compose service in its stack, even if it is deployed from a manifest without the stack's labels. */
     static void keepStack(JsonNode before, ObjectNode manifest) {
         keep(before, manifest, "labels", Stack.LABEL);
         keep(before, manifest, "labels", Stack.WORKLOAD_LABEL);

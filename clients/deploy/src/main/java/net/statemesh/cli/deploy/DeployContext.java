@@ -17,6 +17,7 @@ record DeployContext(
         return new DeployContext(applications, builder, urlCheck, DeployListener.SILENT);
     }
 
+    /** Throws if the URL is not routed in time. It does nothing without a {@code urlCheck}. */
     void awaitUrl(ApplicationView application, Duration timeout) {
         urlCheck.ifPresent(check -> UrlCheck.await(check, application, listener, timeout));
     }

@@ -6,9 +6,10 @@ import java.time.Duration;
 /**
  * How a request is carried out.
  *
- * @param onlyNew fail if a different application with the same name exists
- * @param waits return when the change serves, and not as soon as the zone has accepted it
- * @param timeout for the rollout of each application
+ * @param onlyNew fail if the request would change an existing object; an identical one is accepted
+ * @param waits return when the change serves, and not as soon as the zone has accepted it. Dependencies between
+ *     objects are awaited in either case.
+ * @param timeout for the rollout of each object
  */
 public record DeployOptions(boolean onlyNew, boolean waits, Duration timeout) {
     public static final DeployOptions DEFAULT = new DeployOptions(false, true, Duration.ofMinutes(5));

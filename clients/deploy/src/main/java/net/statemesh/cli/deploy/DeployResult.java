@@ -20,7 +20,10 @@ public record DeployResult(
         return new DeployResult(applications, List.of(), false, List.of());
     }
 
-    /** The highest hourly cost of all applications, without traffic. Empty in a zone without billing, or if one has no price. */
+    /**
+     * The highest hourly cost of all applications, without traffic. Empty in a zone without billing, or if one has no
+     * price.
+     */
     public OptionalLong maxHourlyMicros() {
         List<Long> prices = applications.stream()
                 .map(ApplicationResult::maxHourlyMicros)

@@ -219,7 +219,9 @@ final class DeployedStack {
                         + volume.claim(user) + "}"));
     }
 
-    /** Two services may each have a volume of the same name, when both mount the same path without naming the volume. */
+    /**
+     * Two services may each have a volume of the same name, when both mount the same path without naming the volume.
+     */
     private static boolean keeps(Stack stack, String service, Mounts.Volume volume) {
         return stack.workloads().stream()
                 .filter(workload -> workload.name().equals(service))

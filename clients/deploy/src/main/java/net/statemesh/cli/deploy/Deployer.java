@@ -33,7 +33,7 @@ public final class Deployer {
     private final Applications applications;
     private final DeployContext context;
 
-    /** @param urlCheck waits until an application's URL responds; without it, a deploy ends when the replicas are ready */
+    /** @param urlCheck fails a waiting deploy whose URL is not routed; without it, ready replicas are enough */
     public Deployer(
             ApiClient api,
             String project,
@@ -44,7 +44,9 @@ public final class Deployer {
         this.context = new DeployContext(applications, builder, urlCheck, listener);
     }
 
-    /** For a server that acts for its users. It builds in the zone, and connects to nothing but the zone's own services. */
+    /**
+     * For a server that acts for its users. It builds in the zone, and connects to nothing but the zone's own services.
+     */
     public static Deployer inServer(ApiClient api, String project, DeployListener listener) {
         return new Deployer(api, project, new ZoneBuilder(api, BuildSize.AUTOMATIC), Optional.empty(), listener);
     }
@@ -68,9 +70,9 @@ public final class Deployer {
     }
 
     /**
-     * Makes a new release from an earlier one. The number of replicas stays as it is.
+     * Makes a new release from an earlier one. It keeps the current replicas, stopped, autoscaling and canaryPercent.
      *
-     * @param to a release number, or null for the previous release that served
+     * @param to a release number, or null for the newest release that served, other than the current one
      */
     public DeployResult rollback(String name, @Nullable Long to, DeployOptions options) {
         ApplicationView application = applications.find(name);
@@ -82,7 +84,10 @@ public final class Deployer {
         return DeployResult.of(List.of(new Deployment(context, mode).fromSpec(application, spec)));
     }
 
-    /** Deletes an application by its whole name or ID, and waits until it is gone. Its volumes keep their data. */
+    /**
+     * Deletes an application by its whole name or ID, and waits until it is gone. It calls {@link #deleteBelongings}
+     * even if that wait fails. The volumes keep their data.
+     */
     public void delete(String name, Duration timeout) {
         ApplicationView application = applications.findExactly(name);
         ManagedApplications.rejectChange(application.object());

@@ -80,7 +80,7 @@ final class Deployment {
     }
 
     /**
-     * Replaces the whole spec. It is a conflict if the application is no longer {@code before}.
+     * Replaces the whole spec. If {@code before} is present, any change since then is a conflict.
      *
      * @param annotations are set in addition to those that the application has
      * @param prepare writes what the spec refers to; it runs after the validation, and not in a dry run
@@ -194,7 +194,7 @@ final class Deployment {
         return new CostEstimate(applications.api(), applications.project());
     }
 
-    /** Returns the Applications as they were. A write does not change the status. */
+    /** Rebuilds the Applications that existed before, from their old specs and the status, which a write keeps. */
     private static List<JsonNode> replaced(List<Ready> all, List<JsonNode> written) {
         List<JsonNode> replaced = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -255,7 +255,9 @@ final class Deployment {
         return dryRuns.computeIfAbsent(ready, _ -> write(ready, true));
     }
 
-    /** Server-side apply keeps fields that other commands have set, so a whole spec may need a patch that removes them. */
+    /**
+     * Server-side apply keeps fields that other commands have set, so a whole spec may need a patch that removes them.
+     */
     private JsonNode write(Ready ready, boolean dryRun) {
         String path = ApiPaths.application(applications.project(), ready.name());
         Authorship.sign(ready.manifest(), applications.api());

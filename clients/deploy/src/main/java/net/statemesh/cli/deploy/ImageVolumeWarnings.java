@@ -35,7 +35,7 @@ final class ImageVolumeWarnings {
         this.listener = listener;
     }
 
-    /** For an image that was built here, so that its volumes are known before anything is written. */
+    /** For an image that this deploy built, whose volumes are known before anything is written. */
     void ofBuild(String name, List<String> declared, ApplicationSpec spec) {
         List<String> mounted = Stream.of(
                         spec.volumes().stream().map(Mounts.Volume::path),
@@ -46,7 +46,10 @@ final class ImageVolumeWarnings {
         ImageVolumes.warnings(declared, mounted).forEach(warning -> show(name, warning));
     }
 
-    /** For any image: only the node that pulled it knows its volumes, and reports them in events of the current replicas. */
+    /**
+     * For any image: only the node that pulled it knows its volumes, and reports them in events of the current
+     * replicas.
+     */
     void ofReplicas(ApplicationView application) {
         ApplicationStatus status = Statuses.status(application.object());
         Set<String> replicas = status.replicaStatuses().stream()

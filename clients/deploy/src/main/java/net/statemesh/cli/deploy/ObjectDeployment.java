@@ -58,12 +58,12 @@ final class ObjectDeployment {
     }
 
     /**
-     * Validates the manifests with dry runs, and throws if the zone would reject any.
+     * Checks the manifests with dry runs, and against the quota and the spend limit. Throws if any check fails.
      *
      * @param removedLast the names of the applications that the caller deletes after {@link #finish}
      */
     void check(List<Manifest> manifests, BiPredicate<JsonNode, Manifest> replaces, Set<String> removedLast) {
-        // A deploy that waits needs its replicas while those applications still run.
+        // A deploy that waits deletes them only after its rollouts, so they free no quota or budget for it.
         Set<String> removed = mode.waits() ? Set.of() : removedLast;
         for (ObjectChange write : writes.check(
                 manifests.stream().filter(each -> !each.isApplication()).toList(), replaces)) {
@@ -113,7 +113,9 @@ final class ObjectDeployment {
                         : made.kind().equals("PersistentVolumeClaim") && claims.contains(made.name()));
     }
 
-    /** Writes an object and registers its wait. A dry run only prints the change. */
+    /**
+     * Writes an object and registers its wait. A CRD or Project is awaited at once. A dry run only prints the change.
+     */
     void write(Manifest manifest, int toleratedRestarts) {
         if (manifest.isApplication() && mode.dryRun() && needsWhatIsNew(manifest)) {
             listener.progress(manifest.name() + "  would be written" + ObjectWrites.UNCHECKED);

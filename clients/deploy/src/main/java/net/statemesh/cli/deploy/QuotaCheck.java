@@ -20,7 +20,10 @@ import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 
-/** Refuses a deploy that cannot fit into its project's quota, before anything is written. */
+/**
+ * Refuses a deploy that cannot fit into its project's quota, before anything is written. It reserves nothing, and
+ * accepts every deploy if the caller may not read the Project.
+ */
 public record QuotaCheck(Applications applications, DeployListener listener) {
     /** Checks the Applications as they would be stored. The stream is consumed only if the project has a quota. */
     public void require(Stream<JsonNode> wanted) {

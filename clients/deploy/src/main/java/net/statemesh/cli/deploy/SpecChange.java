@@ -41,7 +41,8 @@ public final class SpecChange {
     private SpecChange() {}
 
     /**
-     * Returns the changed spec. {@code before} is empty for a new application, which gets one container named after it.
+     * Returns the changed spec, which is no longer stopped unless an edit stops it. {@code before} is empty for a new
+     * application, which gets one container named after it.
      */
     public static ApplicationSpec apply(
             String name,
@@ -114,7 +115,9 @@ public final class SpecChange {
                         .toList());
     }
 
-    /** Adds the Procfile's release command, and the PORT variable that a built-in build would have put into the image. */
+    /**
+     * Adds the Procfile's release command, and the PORT variable that a built-in build would have put into the image.
+     */
     private static ApplicationSpec withDetected(
             ApplicationSpec spec, BuiltImage.Detected detected, AppSettings settings) {
         ApplicationSpec released = withProcfileRelease(spec, detected.releaseCommand());
@@ -215,7 +218,10 @@ public final class SpecChange {
                 : before.stream().map(entrypoint -> entrypoint.withPort(port)).toList();
     }
 
-    /** Declares the port with a TCP readiness probe, so that no request is routed before the process listens. */
+    /**
+     * Declares a new port with a TCP readiness probe, so that no request is routed before the process listens. A
+     * readiness probe of another type is kept.
+     */
     private static ContainerSpec listening(ContainerSpec container, int port) {
         if (container.ports().stream()
                 .anyMatch(declared -> declared.port() == port && declared.protocol() == PortSpec.Protocol.TCP)) {

@@ -10,7 +10,10 @@ import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.billing.CostEstimate;
 
-/** Refuses a deploy that its project's spend limit does not cover, before anything is written. */
+/**
+ * Refuses a deploy that raises the cost beyond its project's spend limit, before anything is written. Low funds or an
+ * unreadable account cause only a warning, and a paused project is not checked.
+ */
 record SpendCheck(Applications applications, DeployListener listener) {
     /** @param wanted the Applications as they would be stored; the stream is consumed only if the project is billed */
     void require(CostEstimate cost, Stream<? extends JsonNode> wanted) {

@@ -58,7 +58,10 @@ final class UploadTree implements FileTree {
         return names == null ? new Missing() : new Folder(List.copyOf(names), Set.of());
     }
 
-    /** The file at {@code path} or all files below it, as entries of an archive in which that path is called {@code name}. */
+    /**
+     * The file at {@code path} or all files below it, as entries of an archive in which that path is called
+     * {@code name}.
+     */
     List<SourceArchive.Entry> entries(Path path, String name) {
         return files.entrySet().stream()
                 .filter(file -> file.getKey().startsWith(path))

@@ -24,7 +24,10 @@ import net.statemesh.images.StaticSite;
 import net.statemesh.images.WorkFolder;
 import net.statemesh.machine.OperatingSystem;
 
-/** The builder of a program on the user's own machine. It builds there if it can, and otherwise in the zone. */
+/**
+ * The builder of a program on the user's own machine. With {@code AUTO}, it builds there if that is Linux with the
+ * required programs, and otherwise in the zone. A failed local build is not repeated in the zone.
+ */
 public record ClientBuilder(ZoneRegistry registry, Environment environment, Place place, SourceBuilder zone)
         implements SourceBuilder {
     /** Where images are built. */

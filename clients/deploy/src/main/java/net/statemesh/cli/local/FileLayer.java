@@ -46,7 +46,10 @@ final class FileLayer {
         }
     }
 
-    /** Every user of the container may read the copies. The translation has already refused symbolic links inside a folder. */
+    /**
+     * Every user of the container may read the copies. The translation has already refused symbolic links inside a
+     * folder.
+     */
     private static void copy(Path source, Path target) throws IOException {
         Path real = source.toRealPath();
         try (Stream<Path> all = Files.walk(real)) {

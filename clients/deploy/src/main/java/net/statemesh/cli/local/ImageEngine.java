@@ -17,7 +17,9 @@ public interface ImageEngine {
     /** Builds a Dockerfile that StateMesh has written. Its steps can write to {@code RecipeBuild.CACHE}. */
     DockerfileBuild.Built buildRecipe(Path folder, String dockerfile, Map<String, String> arguments);
 
-    /** As {@link #buildRecipe}, but copies the image's files into the empty folder {@code target} and pushes nothing. */
+    /**
+     * As {@link #buildRecipe}, but copies the image's files into the empty folder {@code target} and pushes nothing.
+     */
     void exportRecipe(Path folder, String dockerfile, Map<String, String> arguments, Path target);
 
     /** Pushes a web server with these pages. */

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Source code on this machine's disk.
  *
  * @param description what messages call it
- * @param boundary a folder that the Dockerfile must be in, because it can be a stranger's link to a file of this machine; null for the user's own folder
+ * @param boundary a folder that the Dockerfile must be in, because in untrusted sources it can be a link to any
+ *     file of this machine; null for the user's own folder
  * @param commit the commit that was checked out, or empty
  */
 public record LocalFolder(

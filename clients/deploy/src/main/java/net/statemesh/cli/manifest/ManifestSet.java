@@ -58,7 +58,6 @@ public record ManifestSet(List<Manifest> manifests, List<String> notes) {
                 found.manifests().stream().sorted(Manifest.WRITING_ORDER).toList(), found.notes());
     }
 
-    /** Throws if there are problems. */
     public static void refuse(List<String> problems) {
         if (!problems.isEmpty()) {
             throw new StateMeshException(

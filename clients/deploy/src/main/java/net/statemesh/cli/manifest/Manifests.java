@@ -55,12 +55,10 @@ public final class Manifests {
         return applications(text(file, in, MAX_BYTES), source(file));
     }
 
-    /** Returns a file's name for messages. */
     public static String source(Path file) {
         return file.toString().equals("-") ? "standard input" : file.toString();
     }
 
-    /** Parses Applications from a text. */
     public static List<ObjectNode> applications(String text, String source) {
         List<ObjectNode> applications = new ArrayList<>();
         List<String> problems = new ArrayList<>();

@@ -11,7 +11,8 @@ import net.statemesh.api.Reason;
  * The cause of a pod not being ready, derived from its status.
  *
  * @param container the container whose log may say more, or empty if none has run
- * @param reason a {@link Reason} if waiting will not help, otherwise empty
+ * @param reason a {@link Reason} for a failed image pull or repeated exits, which waiting will not resolve;
+ *     otherwise empty
  */
 public record PodTrouble(String pod, String container, String reason, String words) {
     /** Containers often exit a few times while their dependencies are starting. */

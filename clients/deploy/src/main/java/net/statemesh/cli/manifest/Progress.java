@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rollout progress of an object, by the rules of {@code kubectl rollout status}. */
+/**
+ * The rollout progress of an object, modelled on {@code kubectl rollout status}. A paused or suspended object counts as
+ * done, and a Job must complete.
+ */
 public record Progress(State state, String words) {
     private static final Set<String> AWAITED = Set.of(
             "apps/v1 Deployment",

@@ -15,7 +15,10 @@ final class Bun {
 
     private Bun() {}
 
-    /** A command that calls Bun decides. Otherwise its lock file does, unless another package manager is named or has one too. */
+    /**
+     * A command that calls Bun decides. Otherwise its lock file does, unless another package manager is named or has
+     * one too.
+     */
     static boolean isUsed(SourceFiles files, PackageJson project, @Nullable String start) {
         String manager = project.root().path("packageManager").asText("");
         boolean called = Stream.concat(

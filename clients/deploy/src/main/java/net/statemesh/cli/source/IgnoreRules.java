@@ -66,7 +66,6 @@ public final class IgnoreRules {
         return false;
     }
 
-    /** Whether any pattern is negated. */
     public boolean hasExceptions() {
         return rules.stream().anyMatch(Rule::keeps);
     }

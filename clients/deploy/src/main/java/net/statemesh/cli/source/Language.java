@@ -21,7 +21,7 @@ interface Language {
     /**
      * Returns the build recipe. Throws {@link SourceErrors#NO_START} if it must detect the start command and cannot.
      *
-     * @param marker the first of {@link #markers} that exists
+     * @param marker the file that {@link #marker} found
      * @param start the command from the project or the user; empty if none is needed, or null to detect it
      */
     Recipe recipe(SourceFiles files, String marker, @Nullable String start);

@@ -97,7 +97,6 @@ final class NodePages {
         return text.contains("import.meta.env");
     }
 
-    /** Whether a script starts a development server. */
     static boolean isDevServer(String script) {
         return DEV_SERVER.matcher(script).find();
     }

@@ -4,7 +4,6 @@ package net.statemesh.cli.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
 
-/** A parsed package.json. */
 record PackageJson(JsonNode root) {
     /** Returns a script, or an empty string. */
     String script(String name) {

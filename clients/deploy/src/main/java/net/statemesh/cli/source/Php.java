@@ -40,7 +40,7 @@ final class Php implements Language {
         return List.of(MANIFEST, "index.php", "public/index.php");
     }
 
-    /** A site of HTML pages with a few PHP scripts has none of the usual files. */
+    /** Also recognises a site with an index.html and PHP scripts, which has none of the markers. */
     @Override
     public Optional<String> marker(SourceFiles files) {
         return Language.super

@@ -40,7 +40,9 @@ public final class PlanText {
         return lines;
     }
 
-    /** Returns the plan as JSON. {@code dockerfile} is the Dockerfile's text, or empty for a static site. */
+    /**
+     * Returns the plan as JSON. {@code dockerfile} is the Dockerfile's text, or empty for a site that needs no build.
+     */
     public static ObjectNode document(BuildPlan plan, String dockerfile) {
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
@@ -63,7 +65,7 @@ public final class PlanText {
         return document.put("dockerfile", dockerfile);
     }
 
-    /** Replaces control characters, so that untrusted files cannot control the terminal. */
+    /** Replaces control characters other than tabs, so that untrusted files cannot control the terminal. */
     public static String printable(String line) {
         return line.replaceAll("[\\p{Cc}&&[^\\t]]", "?");
     }

@@ -35,7 +35,7 @@ final class Recipe {
 
     String install = "";
     String build = "";
-    /** Runs after the build command, even if the user overrides that. */
+    /** Runs after the build command, even if the user overrides that. A static site skips it. */
     String finish = "";
 
     String start = "";
@@ -43,7 +43,7 @@ final class Recipe {
     List<String> pages = List.of();
 
     boolean singlePage;
-    /** The port that is hard-coded in the source, or 0 if none was found. */
+    /** The port that is hard-coded in the source or the start command, or 0 if none was found. */
     int fixedPort;
     /** Variables besides PORT from which the server reads its port. */
     final List<String> portVariables = new ArrayList<>();

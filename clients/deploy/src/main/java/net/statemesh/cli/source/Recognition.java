@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Detects the kind of project in a folder and plans its build. */
 public final class Recognition {
-    /** Node comes last, because projects in every language may have a package.json for their assets. */
+    /**
+     * Node comes last, because projects in every language may have a package.json for their assets. A language that the
+     * start command names is tried first.
+     */
     private static final List<Language> LANGUAGES =
             List.of(new Java(), new Go(), new Python(), new Ruby(), new Php(), new Node());
 

@@ -77,7 +77,10 @@ public final class ServerCode {
         return new ServerCode(found.stream().distinct().toList());
     }
 
-    /** Throws if a build has copied server-side pages into the static site that it wrote, as bundlers do with their {@code public} folder. */
+    /**
+     * Throws if a build has copied server-side pages into the static site that it wrote, as bundlers do with their
+     * {@code public} folder.
+     */
     public static void refuseInOutput(String folder, SourceFiles output) {
         ServerCode code = new ServerCode(serverPages(output.paths()));
         if (!code.isEmpty()) {

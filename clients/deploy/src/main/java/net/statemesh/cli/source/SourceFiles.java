@@ -47,8 +47,8 @@ public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byt
     }
 
     /**
-     * Returns matching paths, shallowest first, without tests, examples and vendored code. They are safe in shell
-     * commands.
+     * Returns a limited number of matching paths, shallowest first. It omits tests, examples, docs, hidden folders,
+     * vendored code, and names that are unsafe in shell commands.
      */
     List<String> matching(String regex) {
         return paths.stream()

@@ -44,7 +44,10 @@ final class StartPort {
         }
     }
 
-    /** The last command of a chain, with the package script that it runs. Earlier commands wait or migrate, and name other ports. */
+    /**
+     * Returns the last command of a chain, with the package script that it runs. Earlier commands wait or migrate, and
+     * name other ports.
+     */
     private static String server(SourceFiles files, String command, int depth) {
         String last = command.replaceFirst("(?s).*(&&|;| -- (?=\\w))", "");
         Matcher script = SCRIPT.matcher(last);

@@ -19,11 +19,11 @@ import net.statemesh.cli.client.ClientTls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls a URL until the application responds, because ready replicas are of no use before the router knows them. Any
- * response that passes the router ends the wait, even an error. Calls block and share no state.
+ * Polls a URL until the router routes it, because ready replicas are of no use before the router knows them. Any
+ * {@linkplain PublicAnswer#isRouted routed} response ends the wait, even an error. Calls block and share no state.
  */
 public final class FirstAnswer {
-    /** The time limit. A working router learns of a ready replica within milliseconds. */
+    /** The usual time limit. A working router learns of a ready replica within milliseconds. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final long PAUSE_NANOS = 20_000_000;
@@ -51,7 +51,10 @@ public final class FirstAnswer {
         this.names = names;
     }
 
-    /** Returns the first routed response, or empty if DNS or an unknown CA prevents the check. Throws on timeout. */
+    /**
+     * Returns the first routed response, and throws on timeout. Returns empty if the name does not resolve. An unknown
+     * CA also gives an empty result, unless the zone's CA was given and the zone orders no ACME certificates.
+     */
     public Optional<PublicAnswer> await(URI url, Duration within) {
         return await(url, within, _ -> {});
     }

@@ -14,7 +14,7 @@ public record PublicAnswer(int status, String routerCode) {
     private static final Pattern OF_ROUTER = Pattern.compile("(?im)^server: statemesh\\r?$");
     private static final Pattern HEADERS_END = Pattern.compile("\r\n\r\n");
     private static final Pattern CODE = Pattern.compile("SM-INGRESS-\\d{3}");
-    /** Codes with which the router has tried a replica or applied a rule, so that routing itself works. */
+    /** Router errors that come from a replica or from one of the application's rules. */
     private static final Pattern OF_APPLICATION = Pattern.compile("SM-INGRESS-(10[568]|11[5-9])");
 
     /** Parses the start of an HTTP/1 response, or throws {@link IllegalArgumentException}. */
@@ -37,7 +37,7 @@ public record PublicAnswer(int status, String routerCode) {
                 && (!OF_ROUTER.matcher(start).find() || CODE.matcher(start).find());
     }
 
-    /** Whether requests get through the router to a replica. */
+    /** Whether routing works: the application responded, or the router tried a replica or applied a rule. */
     public boolean isRouted() {
         return routerCode.isEmpty() || OF_APPLICATION.matcher(routerCode).matches();
     }

@@ -41,7 +41,6 @@ public final class PublicRequest {
         }
     }
 
-    /** Resolves host names. */
     interface Names {
         InetAddress address(String host) throws UnknownHostException;
     }

@@ -20,7 +20,10 @@ public final class ExpansionLimit {
         this.maxChars = maxChars;
     }
 
-    /** Counts one value with this many characters, and throws past the limit. {@code source} names the file in that error. */
+    /**
+     * Counts one value with this many characters, and throws past the limit. {@code source} names the file in that
+     * error.
+     */
     public void count(long chars, String source) {
         usedChars += CHARS_PER_VALUE + chars;
         if (usedChars > maxChars) {

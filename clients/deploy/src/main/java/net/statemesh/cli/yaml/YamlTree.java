@@ -146,7 +146,6 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
                 cause);
     }
 
-    /** Builds the tree of one document. */
     private record Reader(String source, Scalars scalars, Map<String, Integer> lines, ExpansionLimit limit) {
         JsonNode tree(Node node, String path, int depth) {
             limit.count(

@@ -9,8 +9,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.PlanText;
 
 /**
- * A {@link StateMeshException} on the wire. The constructor validates the code and replaces control characters other than
- * tabs, because the sending pod is not trusted.
+ * A {@link StateMeshException} on the wire. The constructor validates the code and replaces control characters other
+ * than tabs, because the sending pod is not trusted.
  */
 public record BuildFailure(String code, ErrorKind kind, String sentence, List<String> evidence, List<String> next) {
     public BuildFailure {

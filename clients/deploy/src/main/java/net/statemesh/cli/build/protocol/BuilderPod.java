@@ -17,7 +17,9 @@ public final class BuilderPod {
     /** The container that only keeps the builder's own files. */
     public static final String TOOLS_CONTAINER = "tools";
 
-    /** The program whose standard input and output are the {@link BuildChannel}. It runs in {@link #BUILD_CONTAINER}. */
+    /**
+     * The program whose standard input and output are the {@link BuildChannel}. It runs in {@link #BUILD_CONTAINER}.
+     */
     public static final String CONNECT = "/opt/statemesh/bin/connect";
 
     /** For a whole build. */

@@ -24,8 +24,9 @@ import net.statemesh.cli.source.PlanText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of one build. The pod runs the project's code on an operator's machine, so it is not trusted: it gets tokens only for
- * the project's images, connections only to the registry, and can name only an image of its own repository as its result.
+ * The client's side of one build. The pod runs the project's code on an operator's machine, so it is not trusted. It
+ * may push only to its own repository, and pull only the project's images and shared ones, whose names have no slash.
+ * It gets connections only to the registry, and its result must be an image of its own repository.
  */
 public record BuildConversation(BuildChannel channel, BuildOrder order, TokenIssuer tokens, DeployListener listener) {
     static final long MAX_LOG_BYTES = 16 << 20;
@@ -113,7 +114,9 @@ public record BuildConversation(BuildChannel channel, BuildOrder order, TokenIss
         return afterBytes;
     }
 
-    /** The caller can be an administrator, who could get a token for every repository. Empty if the scope is denied. */
+    /**
+     * Returns empty for a denied scope. The registry's check is not enough, because the caller can be an administrator.
+     */
     private String token(String scope) {
         Matcher parts = SCOPE.matcher(scope);
         if (!parts.matches() || parts.group(1).matches(".*(\\.\\.|//).*")) {

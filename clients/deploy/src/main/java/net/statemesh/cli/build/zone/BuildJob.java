@@ -183,7 +183,10 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
                 cause);
     }
 
-    /** After closing, waits until the pod's share of the node and of the quota is free, because the rollout may need it. */
+    /**
+     * After closing, waits a limited time until the pod's share of the node and of the quota is free, because the
+     * rollout may need it.
+     */
     void awaitRelease() {
         pauseWhile(() -> pod().isPresent(), RELEASE_TIMEOUT);
         // Other workloads change the usage too, so this wait is short.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The CPU and memory of a build's pod, as both its request and its limit.
  *
- * @param cpuMillis 0 for the default, or as much as the project's quota leaves
+ * @param cpuMillis 0 for the default, reduced to what the project's quota leaves
  * @param memoryBytes likewise
  */
 public record BuildSize(long cpuMillis, long memoryBytes) {
@@ -32,7 +32,10 @@ public record BuildSize(long cpuMillis, long memoryBytes) {
                 parse("--build-memory", memory, Quantities::bytes, SMALLEST.memoryBytes, "256Mi or more"));
     }
 
-    /** Decides the automatic values. If even the smallest size does not fit, the API server refuses the pod and says why. */
+    /**
+     * Decides the automatic values. If even the smallest size does not fit, the API server refuses the pod and says
+     * why.
+     */
     BuildSize within(List<JsonNode> quotas) {
         return new BuildSize(
                 cpuMillis > 0

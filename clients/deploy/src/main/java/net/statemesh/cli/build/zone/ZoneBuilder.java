@@ -19,8 +19,9 @@ import net.statemesh.images.Registry;
 
 /**
  * Builds in a Job that it creates as the user, so that the project's permissions, quota, network policies and billing
- * apply as they do to any other pod. The pod never receives the user's credentials, only short-lived registry tokens. This
- * class reads nothing on this machine but the sources that it is given, and never fetches a Git address itself.
+ * apply as they do to any other pod. The pod receives short-lived registry tokens and the credentials of a Git address,
+ * but never the user's credentials for the zone. This class reads nothing on this machine but the sources that it is
+ * given, and never fetches a Git address itself.
  */
 public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilder {
     @Override

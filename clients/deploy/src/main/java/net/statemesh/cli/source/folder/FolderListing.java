@@ -19,7 +19,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.IgnoreRules;
 import net.statemesh.images.ImageErrors;
 
-/** Lists files, links and folders below a folder, as relative paths with slashes. It never follows a link. */
+/**
+ * Lists files, links and folders below a folder, as relative paths with slashes. It never descends into a link, and
+ * throws if there are too many entries or levels.
+ */
 public final class FolderListing {
     private static final int MAX_ENTRIES = 100_000;
     private static final int MAX_DEPTH = 64;
@@ -57,7 +60,7 @@ public final class FolderListing {
                 .findFirst();
     }
 
-    /** What a static site publishes: everything that is not hidden. */
+    /** What a static site publishes: everything that is not hidden, and {@code .well-known}. */
     public static NavigableSet<String> visible(Path folder) throws IOException {
         return list(folder, (path, _) -> !path.matches("(?s)(.*/)?\\.(?!well-known$)[^/]*"), false);
     }

@@ -24,8 +24,9 @@ import net.statemesh.images.ImageErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A project's folder on disk. Files behind symbolic links that leave it are never read. The list of {@link #kept} files
- * is computed once, but contents are read on each use. It is not thread-safe.
+ * A project's folder on disk. Apart from the Git ignore files of its repository, no file outside it is read, even
+ * through a symbolic link. The list of {@link #kept} files is computed once, but contents are read on each use. It is
+ * not thread-safe.
  */
 public final class SourceFolder {
     private static final int MAX_FILES = 100_000;
@@ -34,7 +35,7 @@ public final class SourceFolder {
     /** How much of a file is read for detection. The relevant part is at its start. */
     private static final int MAX_READ_BYTES = 1 << 20;
 
-    /** Excluded regardless of ignore files. */
+    /** Excluded regardless of ignore files. A {@code SELECTION} is not filtered again. */
     private static final IgnoreRules NEVER =
             IgnoreRules.NONE.andGit("", ".git\n.hg\n.svn\n.env\n".getBytes(StandardCharsets.UTF_8));
     /** Secrets and locally installed files, which are excluded unless an ignore file negates the pattern. */
@@ -86,7 +87,10 @@ public final class SourceFolder {
         return new SourceFiles(names, this::read);
     }
 
-    /** The files that a static site would serve: all but the hidden ones, whatever the ignore files say. */
+    /**
+     * The files that a static site would serve: those that are not hidden, and {@code .well-known}, whatever the ignore
+     * files say.
+     */
     public SourceFiles published() {
         SortedSet<String> paths = new TreeSet<>();
         collectPublished(folder, new HashSet<>(), paths);

@@ -56,7 +56,7 @@ public record GitAddress(String url, String ref, String folder, String user, Str
         return path.replaceFirst(".*[/:]", "");
     }
 
-    /** Returns the scheme and host of an HTTP URL. */
+    /** Returns the scheme, host and port of an HTTP URL. */
     String server() {
         return url.replaceFirst("(?<=[^:/])/.*", "");
     }

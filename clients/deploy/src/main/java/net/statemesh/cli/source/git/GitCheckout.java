@@ -15,7 +15,7 @@ import net.statemesh.cli.source.folder.FileModes;
 import net.statemesh.machine.OperatingSystem;
 
 /**
- * The files of one commit, including its submodules and its files in Git LFS.
+ * The files of one commit, including its submodules, and the Git LFS files below {@code folder}.
  *
  * @param folder the folder that the address selects
  */
@@ -24,7 +24,6 @@ public record GitCheckout(Path folder, String commit) {
     private static final String CREDENTIAL_HELPER =
             "!f() { [ \"$1\" != get ] || printf 'username=%s\\npassword=%s\\n' \"$STATEMESH_GIT_USER\" \"$STATEMESH_GIT_PASSWORD\"; }; f";
 
-    /** Whether git is installed and runs. */
     public static boolean isPossible() {
         try {
             return new Git(Path.of(".")).attempt("--version").succeeded();

@@ -19,7 +19,9 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.PlanText;
 import net.statemesh.cli.source.SourceErrors;
 
-/** Replaces the Git LFS pointers of a checkout with their files. A machine with git-lfs has done so during the checkout. */
+/**
+ * Replaces the Git LFS pointers of a checkout with their files. A machine with git-lfs has done so during the checkout.
+ */
 final class LfsFiles {
     private static final int MAX_FILES = 100_000;
     private static final long MAX_BYTES = 2L << 30;

@@ -11,8 +11,9 @@ import java.util.function.Function;
 import net.statemesh.machine.AddressScope;
 
 /**
- * Decides which addresses a repository can make the Git LFS client connect to, and through which proxy. A name that
- * resolves to a private server only after the check fails the certificate check there, if the repository uses HTTPS.
+ * Decides which addresses a repository can make the Git LFS client connect to, and through which proxy.
+ * {@link LfsServer} does not check the server of the address that the user gave. The client resolves a name again when
+ * it connects, so only the certificate check of HTTPS protects against DNS rebinding.
  *
  * @param resolver returns the addresses of a host, or none if it is not known
  */

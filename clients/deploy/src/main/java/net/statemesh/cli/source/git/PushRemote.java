@@ -17,8 +17,9 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.SystemProgram;
 
 /**
- * A git remote that deploys what is pushed to it. It is a bare repository inside the project's own, whose hook accepts
- * a push only after the commit is deployed. There is no server: the hook runs on this machine, as the user who pushes.
+ * A git remote that deploys what is pushed to it. It is a bare repository inside the project's own. Its hook accepts
+ * main and master only after the commit is deployed, rejects other branches, and accepts tags without a deploy. There
+ * is no server: the hook runs on this machine, as the user who pushes.
  */
 public final class PushRemote {
     /** An update hook, because other git processes cannot yet read the commit during pre-receive. */
@@ -42,7 +43,7 @@ public final class PushRemote {
     private final Git git;
     private final Path folder;
 
-    /** Creates a remote that deploys {@code folder}, which must be inside a repository. */
+    /** {@code folder} is what a push deploys, and must be inside a repository. Only {@link #add} changes anything. */
     public PushRemote(Path folder) {
         this.git = new Git(folder);
         this.folder = folder;
