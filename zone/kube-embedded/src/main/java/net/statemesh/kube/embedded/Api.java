@@ -101,7 +101,7 @@ final class Api implements RequestService {
             throw ApiException.noSuchPath();
         }
         List<String> methods = Methods.of(path, type);
-        // Proxy paths, which accept every other method, forward OPTIONS too.
+        // Pod and Service proxies, which accept POST, forward OPTIONS too.
         boolean passedOn = request.method().equals(HttpMethod.OPTIONS) && methods.contains("POST");
         if (!passedOn && !methods.contains(request.method().name())) {
             throw ApiException.methodNotAllowed(methods);

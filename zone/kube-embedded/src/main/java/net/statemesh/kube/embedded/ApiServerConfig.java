@@ -18,7 +18,7 @@ import net.statemesh.machine.Ipv4Range;
  * @param kubeletClientCertificate presented to kubelets for logs, exec, attach and port-forward
  * @param kubeletCa the CAs of the kubelets' serving certificates
  * @param nodeLabels the labels that nodes may not change
- * @param serviceAddresses the cluster IP range; if empty, all Services are headless
+ * @param serviceAddresses the cluster IP range; if empty, Services default to headless
  * @param podAccess if empty, pods cannot discover the server
  * @param exemptions the requests that bypass admission webhooks
  * @param podCheck warns about pods that nodes would reject

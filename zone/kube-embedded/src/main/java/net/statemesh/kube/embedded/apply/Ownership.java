@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
  * Implements server-side apply and tracks {@code metadata.managedFields}, following Kubernetes' structured merge.
  *
  * <p>Each field manager owns a {@link FieldSet}. An update never conflicts: it takes the fields that it adds or changes
- * from their previous owners. An apply owns exactly the fields in its configuration, and shares those whose value it
- * does not change.
+ * from their previous owners. An apply owns the fields in its configuration, except those that {@link #ignore} drops,
+ * and shares those whose value it does not change.
  *
  * <p>An apply merges the configuration into the live object, prunes the fields that the manager applied last time and
  * that no manager still owns, and compares the result with the live object. Changing another manager's field is a 409
- * conflict unless the apply is forced, in which case the other manager loses the field.
+ * conflict unless the apply is forced or {@link LastApplied} exempts the field. The other manager then loses it.
  *
  * <p>The class is stateless and runs on the request's thread. If a concurrent write wins, the caller repeats the apply
  * on the newer object.
  */
 public final class Ownership {
-    /** The limit of Update entries per object. Older ones are merged into {@link #ANCIENT}. */
+    /** The limit of Update entries, not counting subresources. Older ones are merged into {@link #ANCIENT}. */
     static final int MAX_UPDATE_MANAGERS = 10;
 
     private static final String ANCIENT = "ancient-changes";
@@ -280,7 +280,7 @@ public final class Ownership {
         return set;
     }
 
-    /** Drops the fields that have no owner, and the spec or status if this endpoint cannot write it. */
+    /** Drops the fields that cannot be owned, and the spec or status if this endpoint cannot write it. */
     private static void ignore(FieldSet set, Writer writer) {
         set.cut("f:apiVersion");
         set.cut("f:kind");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents privilege escalation. A role or binding may grant only permissions that its writer holds, unless the writer
- * has the escalate or bind verb.
+ * has the escalate or bind verb or is in {@code system:masters}. Updates that change no grant pass.
  */
 public final class Escalation {
     private static final String GROUP = "rbac.authorization.k8s.io";

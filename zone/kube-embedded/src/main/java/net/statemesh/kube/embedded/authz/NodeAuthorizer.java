@@ -13,12 +13,15 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * Implements node authorization. A node may read its own pods and all Services and Nodes, and write its Node and Lease.
- * It may read a Secret, ConfigMap, claim, the claim's volume or that volume's Secret only while one of its pods refers
- * to it. The only Node subresource that it may use is its own status.
+ * Implements node authorization. RBAC may grant a node more than these rules do.
  *
- * <p>Pod writes and the creation of Nodes and Leases are allowed here for any name. {@link NodeRestriction} then limits
- * them to the node's own.
+ * <p>A node may read its own pods and all Nodes, Namespaces, Services, EndpointSlices and NetworkPolicies, and write
+ * Events, its Node and its Lease. It may read a Secret, ConfigMap, claim, the claim's volume or that volume's Secret,
+ * or request an account's token, only while one of its pods refers to it. The only Node subresource that it may use is
+ * its own status.
+ *
+ * <p>Pod deletions, evictions and status writes, and the creation of Nodes and Leases, are allowed here for any name.
+ * {@link NodeRestriction} then limits them to the node's own.
  */
 public final class NodeAuthorizer implements Authorizer {
     private static final Set<String> READ = Set.of("get", "list", "watch");

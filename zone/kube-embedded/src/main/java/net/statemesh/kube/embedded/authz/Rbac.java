@@ -13,7 +13,10 @@ import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Authorizes requests with the stored RBAC roles and bindings. Nothing is cached, so changes apply immediately. */
+/**
+ * Authorizes requests with the stored RBAC roles and bindings. The group {@code system:masters} may do everything.
+ * Nothing is cached, so changes apply immediately.
+ */
 public final class Rbac implements Authorizer {
     private static final String GROUP = ".rbac.authorization.k8s.io";
 
@@ -42,7 +45,7 @@ public final class Rbac implements Authorizer {
         return rules;
     }
 
-    /** Returns the rules of a referenced role, including aggregated ones. */
+    /** Returns the rules of a referenced role, including those that it aggregates directly by {@code matchLabels}. */
     List<JsonNode> rulesOf(JsonNode roleRef, String namespace) {
         StoredObject role = role(roleRef, namespace);
         List<JsonNode> rules = new ArrayList<>();

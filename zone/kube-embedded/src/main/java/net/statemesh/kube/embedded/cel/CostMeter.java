@@ -24,7 +24,9 @@ final class CostMeter implements CelEvaluationListener {
         ruleCost = 0;
     }
 
-    /** CEL lets {@code ||} and {@code &&} absorb errors, so callers must ask this instead of relying on the exception. */
+    /**
+     * CEL lets {@code ||} and {@code &&} absorb errors, so callers must ask this instead of relying on the exception.
+     */
     boolean isExceeded() {
         return ruleCost > MAX_RULE_COST || objectCost > MAX_OBJECT_COST;
     }

@@ -23,7 +23,10 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 
-/** The CEL language as Kubernetes configures it. Loading this class loads the CEL library, which a zone without rules never does. */
+/**
+ * The CEL language as Kubernetes configures it. Loading this class loads the CEL library, which a zone without rules
+ * never does.
+ */
 final class Environment {
     static final String SELF = "self";
     static final String OLD_SELF = "oldSelf";
@@ -33,7 +36,7 @@ final class Environment {
             .enableOptionalSyntax(true)
             .build();
     private static final Functions FUNCTIONS = functions();
-    /** Without {@code lists.range}, which allocates before the cost limit can see it. */
+    /** Omits {@code lists.range}, which allocates before the cost limit can see it. */
     private static final CelListsExtensions LISTS =
             CelExtensions.lists(EnumSet.complementOf(EnumSet.of(CelListsExtensions.Function.RANGE)));
 

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Collects extension functions, each with its declaration for the type checker and its implementation for the runtime. */
+/**
+ * Collects extension functions, each with its declaration for the type checker and its implementation for the runtime.
+ */
 final class Functions {
     /** A CEL type with the Java class of its values. */
     record Operand<T>(CelType cel, Class<T> java) {
@@ -52,7 +54,10 @@ final class Functions {
                 args -> body.apply(a.java().cast(args[0]), b.java().cast(args[1])));
     }
 
-    /** The pair {@code name(text)}, which fails for invalid text, and {@code testName(text)}, which says whether it would. */
+    /**
+     * The pair {@code name(text)}, which fails for invalid text, and {@code testName(text)}, which says whether it
+     * would.
+     */
     <T> void parser(String name, String testName, Operand<T> type, Function<String, Optional<T>> parse) {
         global(
                 name,

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import net.statemesh.kube.embedded.cel.Functions.Operand;
 
-/** Kubernetes' list library: {@code isSorted}, {@code sum}, {@code min}, {@code max}, {@code indexOf} and {@code lastIndexOf}. */
+/**
+ * Kubernetes' list library: {@code isSorted}, {@code sum}, {@code min}, {@code max}, {@code indexOf} and
+ * {@code lastIndexOf}.
+ */
 @SuppressWarnings({"rawtypes", "unchecked"}) // CEL's lists have no element type at run time
 final class ListFunctions {
     private static final Operand<Object> ITEM = new Operand<>(TypeParamType.create("T"), Object.class);

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object with declared properties as a CEL value. Fields are converted when they are first read, and null counts as absent. */
+/**
+ * A JSON object with declared properties as a CEL value. Fields are converted when they are first read, and null counts
+ * as absent.
+ */
 @SuppressWarnings("Immutable") // one evaluation on one thread uses it, and its JSON does not change meanwhile
 final class ObjectValue extends StructValue<String, ObjectValue> {
     private final Shape shape;
@@ -58,7 +61,7 @@ final class ObjectValue extends StructValue<String, ObjectValue> {
                                 : json.path(name).equals(that.json.path(name)));
     }
 
-    /** Only from what all equal objects share: the strings in them. */
+    /** Hashes only the string properties, which equal objects always share. */
     @Override
     public int hashCode() {
         return shape.properties().keySet().stream()

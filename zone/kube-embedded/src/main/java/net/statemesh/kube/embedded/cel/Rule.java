@@ -61,7 +61,7 @@ record Rule(
                 field(path), type, error + " evaluating rule: " + (message.isEmpty() ? text : message)));
     }
 
-    /** A message expression that fails, or whose result is unusable, gives way to the fixed message. */
+    /** Falls back to the fixed message if the message expression fails or its result is unusable. */
     private String message(Map<String, Object> variables, CostMeter meter) {
         String fallback = message.isEmpty() ? "failed rule: " + text : message;
         try {

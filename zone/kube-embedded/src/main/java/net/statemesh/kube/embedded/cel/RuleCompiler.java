@@ -33,7 +33,10 @@ final class RuleCompiler {
     private final List<Cause> causes;
     private final Map<Boolean, CelCompiler> compilers = new HashMap<>();
 
-    /** @param hasOldValue false below a list whose items cannot be matched with those of the previous version of an object */
+    /**
+     * Creates a compiler. {@code hasOldValue} is false below a list whose items cannot be matched with those of the
+     * object's previous version.
+     */
     RuleCompiler(Shape shape, Map<String, CelType> structs, boolean hasOldValue, List<Cause> causes) {
         this.shape = shape;
         this.structs = structs;
@@ -110,7 +113,7 @@ final class RuleCompiler {
         return message;
     }
 
-    /** From {@code .limits['cpu']} to the form of an error's field, {@code .limits[cpu]}. */
+    /** Converts {@code .limits['cpu']} to the form that errors show, {@code .limits[cpu]}. */
     private String fieldPath(String path, String at) {
         StringBuilder field = new StringBuilder();
         Matcher step = PATH_STEP.matcher(path);

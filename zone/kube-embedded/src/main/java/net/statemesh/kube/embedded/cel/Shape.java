@@ -29,7 +29,10 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.schema.StringFormats;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a structural schema as CEL sees it: its type, the nodes below it, and how JSON becomes a value of that type. */
+/**
+ * One node of a structural schema as CEL sees it: its type, the nodes below it, and how JSON becomes a value of that
+ * type.
+ */
 final class Shape {
     private static final Set<String> KEYWORDS = Set.of(
             "true",
@@ -55,7 +58,7 @@ final class Shape {
             "while");
     private static final Pattern ACCESSIBLE = Pattern.compile("[a-zA-Z_./-][a-zA-Z0-9_./-]*");
 
-    /** For what the schema does not describe. */
+    /** The shape of values that the schema does not describe. */
     private static final Shape UNTYPED = new Shape(Json.object(), "any", false, new HashMap<>());
 
     private final JsonNode schema;
@@ -129,7 +132,9 @@ final class Shape {
                 : List.of();
     }
 
-    /** The CEL value. Throws IllegalArgumentException or DateTimeException for a string that does not have its format. */
+    /**
+     * The CEL value. Throws IllegalArgumentException or DateTimeException for a string that does not have its format.
+     */
     Object value(JsonNode json) {
         Shape below = Objects.requireNonNullElse(element, UNTYPED);
         return switch (json.getNodeType()) {
@@ -203,7 +208,10 @@ final class Shape {
         return schema.path("x-kubernetes-list-type").asText("atomic");
     }
 
-    /** Rules can always read the kind, the API version and the name of a resource, whether or not the schema declares them. */
+    /**
+     * Rules can always read the kind, the API version and the name of a resource, whether or not the schema declares
+     * them.
+     */
     private static ObjectNode withObjectMeta(JsonNode schema) {
         ObjectNode all = Json.object();
         schema.path("properties").properties().forEach(each -> all.set(each.getKey(), each.getValue()));

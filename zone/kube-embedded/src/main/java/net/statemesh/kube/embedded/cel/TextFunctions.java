@@ -21,7 +21,10 @@ import net.statemesh.kube.embedded.schema.RegularExpressions;
 import net.statemesh.kube.embedded.schema.StringFormats;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Kubernetes' regex library ({@code find}, {@code findAll}) and its named formats ({@code format.dns1123Label().validate(text)}). */
+/**
+ * Kubernetes' regex library ({@code find}, {@code findAll}) and its named formats
+ * ({@code format.dns1123Label().validate(text)}).
+ */
 final class TextFunctions {
     private static final Operand<Format> FORMAT = Operand.opaque("kubernetes.NamedFormat", Format.class);
     private static final Map<String, Format> FORMATS = Map.ofEntries(

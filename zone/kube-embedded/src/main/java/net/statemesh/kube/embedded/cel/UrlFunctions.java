@@ -47,7 +47,7 @@ final class UrlFunctions {
         }
     }
 
-    /** From the authority, because {@link URI#getHost()} gives up on names with an underscore. */
+    /** Reads the authority, because {@link URI#getHost()} is null for names with an underscore. */
     private static String host(URI url) {
         String authority = orEmpty(url.getRawAuthority());
         return authority.substring(authority.lastIndexOf('@') + 1);

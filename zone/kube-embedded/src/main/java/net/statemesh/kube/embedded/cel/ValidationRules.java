@@ -22,7 +22,7 @@ public final class ValidationRules {
 
     private final Shape shape;
     private final List<Rule> rules = new ArrayList<>();
-    /** Only the nodes below that lead to a rule. */
+    /** The properties that have a rule at any depth. */
     private final Map<String, ValidationRules> properties = new LinkedHashMap<>();
 
     private final @Nullable ValidationRules element;
@@ -118,7 +118,10 @@ public final class ValidationRules {
         }
     }
 
-    /** An unchanged value only has to pass transition rules ("ratcheting"): a rule that was added later does not block other updates. */
+    /**
+     * An unchanged value only has to pass transition rules ("ratcheting"): a rule that was added later does not block
+     * other updates.
+     */
     private void evaluate(JsonNode value, JsonNode old, boolean isUnchanged, String path, Run run) {
         List<Rule> due = rules.stream()
                 .filter(rule -> rule.isTransition() || !isUnchanged)

@@ -16,7 +16,10 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the CEL rules of a custom resource. They are compiled at the first write that needs them and kept as long as the definition. */
+/**
+ * Runs the CEL rules of a custom resource. They are compiled at the first write that needs them and kept as long as the
+ * definition.
+ */
 final class CelValidation {
     /** After these errors a rule could meet values of the wrong type or size. */
     private static final Set<String> BLOCKING = Set.of(

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The admission chain of a write, in Kubernetes' order: built-in mutations, mutating webhooks, allocations, validation,
- * validating webhooks, and bounds such as quotas.
+ * validating webhooks, and bounds such as quotas. Built-in mutations run only on creation. Deletions and subresources
+ * other than status and scale pass through only the webhooks.
  */
 public final class Admission {
 
@@ -139,7 +140,7 @@ public final class Admission {
                 .orElse(tree);
     }
 
-    /** Returns the mutated form of an update, or empty if it is unchanged. */
+    /** Returns the mutated form of an update, or empty if no webhook changes it. */
     Optional<ObjectNode> mutateChange(
             ResourceCall call, ObjectNode before, ObjectNode next, Consumer<ObjectNode> decode) {
         Proposal proposal = proposal(call, before, next);

@@ -10,12 +10,12 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An admission step that records in an annotation which authenticated user last changed the spec of an object. A value that a client sends is
- * discarded.
+ * An admission step that records in an annotation which user created an object or last changed its spec. A value that a
+ * client sends is discarded.
  *
  * @param resource plural and group, such as {@code widgets.example.net}
  * @param ignoredFields fields of the spec whose change does not make a user the author
- * @param ignoredUsers controllers that write the object back, and never become its author
+ * @param ignoredUsers controllers whose updates keep the author
  */
 public record AuthorStamp(String resource, String annotation, List<String> ignoredFields, List<String> ignoredUsers)
         implements Admission.WriteStep {

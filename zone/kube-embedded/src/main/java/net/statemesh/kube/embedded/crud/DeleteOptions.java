@@ -25,7 +25,7 @@ public final class DeleteOptions {
         FOREGROUND,
         BACKGROUND,
         ORPHAN,
-        /** Orphans the dependents unless the object has the foreground deletion finalizer. */
+        /** Orphans the dependents unless the object is already being deleted or has the foreground finalizer. */
         ORPHAN_UNLESS_MARKED,
         UNSET
     }

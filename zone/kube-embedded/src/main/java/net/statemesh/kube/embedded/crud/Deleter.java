@@ -34,7 +34,7 @@ public final class Deleter {
     /**
      * The result of a deletion.
      *
-     * @param gone false while the object waits for finalizers or a kubelet
+     * @param gone false while the object waits for finalizers or a kubelet; always true for a dry run
      */
     public record Outcome(ObjectNode object, boolean gone) {}
 

@@ -6,8 +6,9 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the content of a client's write after its verb has been authorized. A new state has been mutated but not
- * validated yet. It is called concurrently, also for dry runs and retries, and must not modify the objects.
+ * Checks the content of a client's write, except a pod binding, after its verb has been authorized. A new state has
+ * been mutated but not validated yet. It is called concurrently, also for dry runs and retries, and must not modify the
+ * objects.
  */
 @FunctionalInterface
 public interface Guard {

@@ -59,8 +59,8 @@ public final class Updater {
     }
 
     /**
-     * Applies {@code change} to a copy of the object and stores the result. If the result has a resourceVersion, it
-     * must be the current one.
+     * Applies {@code change} to a copy of the object and stores the result. Its resourceVersion must be absent, 0 or
+     * current.
      */
     ObjectNode update(ResourceCall call, UnaryOperator<ObjectNode> change) {
         return update(call, change, true);
@@ -200,7 +200,7 @@ public final class Updater {
         }
     }
 
-    /** A write to the status subresource keeps the spec, and any other write keeps the status. */
+    /** If the kind has a status subresource, a write to it keeps the spec, and any other write keeps the status. */
     private void keepSpecOrStatus(ResourceType type, ObjectNode next, ObjectNode before, boolean status) {
         if (!type.hasSubresource("status")) {
             return;

@@ -109,7 +109,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                 serviceChanged(key);
             }
         } catch (ApiException e) {
-            // No retry is needed after a conflict, because the concurrent write queues the object again.
+            // The key is not retried until the next change queues it.
             LOG.warn("endpoints of {}: {}", key, e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("endpoints of {} failed", key, e);

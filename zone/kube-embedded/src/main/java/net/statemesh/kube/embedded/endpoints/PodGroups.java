@@ -23,8 +23,9 @@ import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
  * Maintains one EndpointSlice, without a Service, for each group of pods with the same namespace, labels and named
- * ports. Nodes need this data about all pods to enforce network policies, but may not read other nodes' pods. Only the
- * endpoint controller's worker uses it, calling {@link #start} first.
+ * ports. It omits terminated pods, host-network pods and pods without an address. Nodes need this data to enforce
+ * network policies, but may not list other nodes' pods. Only the endpoint controller's worker uses it, calling
+ * {@link #start} first.
  */
 final class PodGroups {
     /** The {@link Slices#MANAGED_BY} value that marks these slices. */

@@ -90,7 +90,6 @@ public final class HttpServer implements AutoCloseable {
         return ((InetSocketAddress) listeners.getFirst().localAddress()).getPort();
     }
 
-    /** Returns the request metrics. */
     public RequestFigures figures() {
         return figures;
     }

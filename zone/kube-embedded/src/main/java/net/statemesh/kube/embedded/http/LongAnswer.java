@@ -35,7 +35,6 @@ public final class LongAnswer implements AutoCloseable {
         }
     }
 
-    /** Completes the response. */
     public void end() {
         ended = true;
         Stream begun = stream;

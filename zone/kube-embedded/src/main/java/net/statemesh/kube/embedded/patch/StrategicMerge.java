@@ -9,7 +9,10 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Kubernetes' strategic merge patch: like a merge patch, but lists whose items have a merge key are merged item by item. */
+/**
+ * Kubernetes' strategic merge patch: like a merge patch, but lists whose items have a merge key are merged item by
+ * item.
+ */
 public final class StrategicMerge {
     static final String DIRECTIVE = "$patch";
     static final String RETAIN_KEYS = "$retainKeys";

@@ -14,8 +14,8 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
- * Checks evictions against PodDisruptionBudgets. Their controller computes the allowed disruptions, and each eviction
- * consumes one.
+ * Checks evictions against PodDisruptionBudgets. Their controller computes the allowed disruptions, and evicting a pod
+ * that is not exempt consumes one.
  */
 public final class DisruptionBudgets {
 
@@ -35,8 +35,8 @@ public final class DisruptionBudgets {
     }
 
     /**
-     * Charges the pod's budget, or throws if it forbids the eviction. Returns false if the pod is exempt only in its
-     * current state.
+     * Charges the pod's budget, if it has one, or throws if that forbids the eviction. Returns false, without charging,
+     * if the pod is exempt because of its phase, deletion or unreadiness.
      */
     boolean take(StoredObject pod, boolean dryRun) {
         ObjectNode tree = pod.tree();

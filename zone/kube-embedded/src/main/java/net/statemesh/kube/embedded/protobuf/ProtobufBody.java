@@ -219,7 +219,7 @@ public final class ProtobufBody {
         }
     }
 
-    /** The wire format always carries zero values, so they count as unset. */
+    /** Go sends non-pointer fields even when they are unset, so their zero values count as unset. */
     private static boolean isNonZero(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> !value.asText().isEmpty();

@@ -18,7 +18,7 @@ import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import org.jspecify.annotations.Nullable;
 
-/** Applies LimitRange defaults to containers, and enforces the bounds on pods and claims. */
+/** Applies LimitRange defaults and bounds to new pods, and bounds to new or resized claims. */
 public final class LimitRanges implements Admission.Mutation, Admission.WriteStep {
 
     private static final String CONTAINER = "Container";

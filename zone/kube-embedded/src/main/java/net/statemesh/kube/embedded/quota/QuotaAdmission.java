@@ -52,7 +52,6 @@ public final class QuotaAdmission implements Admission.WriteStep {
         this.count = new QuotaCount(writer);
     }
 
-    /** Updates the status of a namespace's quotas. */
     public void recount(String namespace) {
         count.recount(namespace);
     }

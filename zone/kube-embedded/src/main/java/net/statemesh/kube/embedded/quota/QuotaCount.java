@@ -17,7 +17,7 @@ final class QuotaCount {
 
     static final String QUOTAS = "resourcequotas";
 
-    /** The only resources whose updates can affect a quota's status. */
+    /** The only namespaced resources whose updates can affect a quota's status. */
     static final Set<String> CHANGING = Set.of(QUOTAS, QuotaNames.PODS, QuotaNames.CLAIMS, "services");
 
     private static final String CLASS = "storageClassName";

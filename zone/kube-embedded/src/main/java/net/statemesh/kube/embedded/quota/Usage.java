@@ -95,8 +95,8 @@ final class Usage {
     }
 
     /**
-     * Returns whether every container specifies the amount. Only CPU and memory require this, because containers use
-     * them even without a request.
+     * Returns whether every non-init container specifies the amount. Only CPU and memory require this, because
+     * containers use them even without a request.
      */
     static boolean everyContainerSpecifies(JsonNode pod, String name) {
         String[] parts = QuotaNames.plain(name).split("\\.", 2);

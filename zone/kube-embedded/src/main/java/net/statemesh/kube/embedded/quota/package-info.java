@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Resource quotas. */
+/** ResourceQuotas and LimitRanges. */
 @NullMarked
 package net.statemesh.kube.embedded.quota;
 

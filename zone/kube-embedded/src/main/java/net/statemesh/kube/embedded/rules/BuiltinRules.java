@@ -3,7 +3,10 @@ package net.statemesh.kube.embedded.rules;
 
 import java.util.Map;
 
-/** The rules of built-in kinds by resource id. */
+/**
+ * The rules of built-in kinds by resource ID, or empty rules. {@code ApiServer} supplies those of Services,
+ * ResourceQuotas and CRDs.
+ */
 public final class BuiltinRules {
     private static final KindRules NONE = new KindRules() {};
     private static final KindRules ROLES = new RoleRules();

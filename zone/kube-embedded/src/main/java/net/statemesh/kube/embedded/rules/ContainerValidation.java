@@ -51,7 +51,7 @@ final class ContainerValidation {
         security(container.path("securityContext"), at + ".securityContext");
     }
 
-    /** Only regular containers and sidecars may have probes and hooks. */
+    /** An init container may have probes and hooks only if it is a sidecar. */
     private void probesAndHooks(JsonNode container, String at, boolean init) {
         boolean sidecar = container.path("restartPolicy").asText("").equals("Always");
         if (!init && container.has("restartPolicy")) {

@@ -38,7 +38,6 @@ final class FieldChecks {
         cause.ifPresent(causes::add);
     }
 
-    /** Returns the mutable list of causes. */
     List<Cause> causes() {
         return causes;
     }
@@ -139,7 +138,6 @@ final class FieldChecks {
         }
     }
 
-    /** Validates a file mode. */
     void mode(JsonNode object, String at, String field) {
         JsonNode value = object.path(field);
         if (value.isNumber() && (value.asLong() < 0 || value.asLong() > MAX_MODE)) {

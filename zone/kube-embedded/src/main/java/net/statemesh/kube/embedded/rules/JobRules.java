@@ -16,7 +16,7 @@ final class JobRules extends SpecRules {
     private static final String UID_LABEL = "batch.kubernetes.io/controller-uid";
     private static final int RETRIES = 6;
 
-    /** Template fields that a queueing system may change while a Job is suspended and has not started. */
+    /** These fields, node affinity and the template's metadata may change while a suspended Job has not started. */
     private static final List<String> PLACEMENT = List.of("nodeSelector", "tolerations", "schedulingGates");
 
     /** Generates a selector and labels from the Job's UID, unless {@code manualSelector} is set. */

@@ -17,7 +17,10 @@ public interface KindRules {
     /** Converts a client's object to its canonical form, before defaulting. */
     default void normalize(ObjectNode object, Schema schema) {}
 
-    /** Whether {@code metadata.generation} counts the changes that {@link #isNewGeneration} sees. */
+    /**
+     * Whether {@code metadata.generation} counts the changes that {@link #isNewGeneration} sees. Pods, NetworkPolicies,
+     * CRDs and custom resources count theirs without this hook.
+     */
     default boolean countsGenerations() {
         return false;
     }
@@ -29,7 +32,7 @@ public interface KindRules {
     /** Applies the defaults that the schema cannot express, on create and update. */
     default void fillIn(ObjectNode object) {}
 
-    /** Resets the fields that a client may not set on creation. */
+    /** Sets the fields that the server controls in a new object. */
     default void prepareCreate(ObjectNode object) {}
 
     /** Carries over the fields that an update may not change. */

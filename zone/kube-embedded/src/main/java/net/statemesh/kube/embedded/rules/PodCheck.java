@@ -15,7 +15,10 @@ public interface PodCheck {
     /** For nodes whose rules are not known. */
     PodCheck NONE = (_, _) -> List.of();
 
-    /** Why nodes refuse a pod with this {@code spec}. Each entry begins with the path of a field, starting at {@code spec}. */
+    /**
+     * Why nodes refuse a pod with this {@code spec}. Each entry begins with the path of a field, starting at
+     * {@code spec}.
+     */
     List<String> problems(String namespace, JsonNode podSpec);
 
     /** The warnings for an object of any resource; empty unless it is a pod or contains a pod template. */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import net.statemesh.kube.embedded.status.Cause;
 
-/** Checks a pod specification as Kubernetes does, with its messages. */
+/** Validates a pod spec with a subset of Kubernetes' rules. */
 final class PodValidation {
     private static final int MAX_NAME_SERVERS = 3;
     private static final int MAX_SEARCHES = 32;

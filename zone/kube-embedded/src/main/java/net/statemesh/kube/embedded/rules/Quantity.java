@@ -86,7 +86,7 @@ public final class Quantity {
         return whole[1].signum() == 0 ? whole[0].toString() : milli + "m";
     }
 
-    /** Formats bytes in the largest binary unit that divides them. */
+    /** Formats bytes in the largest binary unit, up to Ti, that divides them. */
     public static String ofBytes(BigInteger bytes) {
         BigInteger value = bytes;
         String unit = "";

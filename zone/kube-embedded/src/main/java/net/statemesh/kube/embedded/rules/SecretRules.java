@@ -86,7 +86,6 @@ final class SecretRules implements KindRules {
         }
     }
 
-    /** Returns a value's decoded size. */
     private static int bytes(String text, boolean base64, String at, List<Cause> causes) {
         if (!base64) {
             return text.getBytes(StandardCharsets.UTF_8).length;

@@ -7,8 +7,8 @@ import net.statemesh.kube.embedded.schema.Schema;
 import net.statemesh.kube.embedded.status.Cause;
 
 /**
- * The base rules of declarative kinds: objects are stored in canonical form, count generations, and are created without
- * a status.
+ * The base rules of declarative kinds: objects are stored in canonical form, count generations by default, and are
+ * created without a status.
  */
 abstract class SpecRules implements KindRules {
     @Override

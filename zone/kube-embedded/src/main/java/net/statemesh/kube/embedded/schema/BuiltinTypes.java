@@ -22,7 +22,9 @@ public final class BuiltinTypes {
     /** Lists the fields that Go writes even when empty. */
     public static final String ALWAYS_WRITTEN = "x-always-written";
 
-    /** Marks a field that Kubernetes has removed. It is accepted and dropped; the value is the advice for the warning. */
+    /**
+     * Marks a field that Kubernetes has removed. It is accepted and dropped; the value is the advice for the warning.
+     */
     public static final String REMOVED = "x-removed";
 
     private static final String META = "apimachinery.pkg.apis.meta.v1.";
@@ -40,7 +42,6 @@ public final class BuiltinTypes {
         definitions.properties().forEach(each -> schemas.put(each.getKey(), Schema.parse(each.getValue(), byName)));
     }
 
-    /** Returns the shared instance. */
     public static BuiltinTypes load() {
         return Shared.TYPES;
     }

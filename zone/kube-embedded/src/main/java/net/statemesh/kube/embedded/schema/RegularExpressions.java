@@ -26,8 +26,9 @@ public final class RegularExpressions {
     }
 
     /**
-     * The test for a schema's {@code pattern}. Earlier versions accepted Java's syntax, such as lookahead, so a pattern that only Java can
-     * read still works. Throws Java's {@link java.util.regex.PatternSyntaxException} if neither can read it.
+     * Returns the test for a schema's {@code pattern}. Stored CRDs may use Java's syntax, such as lookahead, so a
+     * pattern that only Java can read still works. Throws Java's {@link java.util.regex.PatternSyntaxException} if
+     * neither can read it.
      */
     public static Predicate<String> ofSchema(String pattern) {
         try {

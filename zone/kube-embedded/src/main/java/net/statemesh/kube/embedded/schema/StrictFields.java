@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The fields of a custom resource below which an unknown field is an error in every {@code fieldValidation} mode, because pruning a
- * misspelled guard would remove the guard. An annotation on the CustomResourceDefinition lists their paths, separated by commas.
+ * The fields of a custom resource below which an unknown field is an error in every {@code fieldValidation} mode,
+ * because pruning a misspelled guard would remove the guard. An annotation on the CustomResourceDefinition lists their
+ * paths, separated by commas.
  */
 public final class StrictFields {
     private static final String ANNOTATION = "statemesh.net/strict-fields";

@@ -71,7 +71,10 @@ public final class StringFormats {
         }
     }
 
-    /** A duration as Go writes it ({@code 1h30m}, {@code -1.5s}), or with days and weeks. Throws IllegalArgumentException otherwise. */
+    /**
+     * A duration as Go writes it ({@code 1h30m}, {@code -1.5s}), or with days and weeks. Throws
+     * IllegalArgumentException otherwise.
+     */
     public static Duration duration(String text) {
         String unsigned = text.replaceFirst("^[-+]", "");
         Matcher part = DURATION_PART.matcher(unsigned);

@@ -8,7 +8,6 @@ import java.util.Optional;
 public final class TypeCheck {
     private TypeCheck() {}
 
-    /** A type mismatch. */
     public record Misfit(String path, String found, String accepted) {}
 
     public static Optional<Misfit> first(JsonNode value, Schema schema, String path) {

@@ -30,7 +30,8 @@ public final class ApiService {
     }
 
     /**
-     * Lets only administrators create or update this Service and its endpoints, because pods send their tokens there.
+     * Lets only {@code system:masters} create or update this Service and its endpoints, because pods send their tokens
+     * there.
      */
     public static void guard(ResourceCall call, JsonNode written) {
         String service = switch (call.type().id()) {
@@ -52,7 +53,7 @@ public final class ApiService {
         }
     }
 
-    /** Returns whether the server created this Service. An older zone may have a user's Service of the same name. */
+    /** Recognizes the server's own Service by its label. An older zone may have a user's Service of the same name. */
     static boolean isOwn(JsonNode service) {
         return Meta.labels(service).path(COMPONENT).asText().equals(SERVER);
     }

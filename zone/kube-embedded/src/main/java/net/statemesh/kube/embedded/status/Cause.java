@@ -2,7 +2,8 @@
 package net.statemesh.kube.embedded.status;
 
 /**
- * One entry of a Status's {@code details.causes}. The message does not repeat {@code field}, which is a dotted path.
+ * One entry of a Status's {@code details.causes}. {@code field} is a dotted path, which {@link #line} puts before the
+ * message.
  */
 public record Cause(String reason, String message, String field) {
     public static Cause required(String field, String detail) {

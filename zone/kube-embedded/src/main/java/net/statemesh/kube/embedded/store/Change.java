@@ -9,7 +9,7 @@ import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import org.jspecify.annotations.Nullable;
 
-/** One committed write. It caches its serialized watch events, so that all watchers share the bytes. */
+/** One committed write. Unless it is large, it caches its serialized watch events, so that watchers share the bytes. */
 public final class Change {
     private final StoredObject object;
     private final @Nullable StoredObject previous;

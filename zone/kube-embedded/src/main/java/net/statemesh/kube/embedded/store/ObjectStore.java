@@ -161,7 +161,7 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Returns the reasons why the store is not accepting writes, if any. */
+    /** Returns a reason if the store is closed or the disk refused its last commit. */
     public List<String> problems() {
         if (closed) {
             return List.of("store: is closed");

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Limits the store's heap use and total size, so that stored data cannot crash the server at every start. Shrinking or
- * removing an object is always allowed. Only the writer thread uses it.
+ * Limits the store's heap use and total size, so that stored data cannot crash the server at every start. A change that
+ * increases neither, such as a removal, is always allowed. Only the writer thread uses it after startup.
  */
 final class StoreBudget {
     /** JSON may use a third of the heap. Trees, history, responses and watches need the rest. */

@@ -71,9 +71,10 @@ public final class StoreFile implements AutoCloseable {
     /**
      * Copies the store in {@code dataFolder} as of one commit, whether a server is running on it or not.
      *
-     * <p>A server holds SQLite's exclusive lock, so the files are copied as bytes: first the database, then the write-ahead log. A checkpoint
-     * that tears the first copy writes only pages from the log, and opening the copy applies them again. That holds unless the log restarted
-     * meanwhile, which changes its header; the copy is then repeated.
+     * <p>A server holds SQLite's exclusive lock, so the files are copied as bytes: first the database, then the
+     * write-ahead log. A checkpoint that tears the first copy writes only pages from the log, and opening the copy
+     * applies them again. That holds unless the log restarted meanwhile, which changes its header; the copy is then
+     * repeated.
      *
      * @param workFolder an empty private folder, which receives the result
      * @return a compacted copy, in which nothing remains of deleted objects
@@ -173,7 +174,9 @@ public final class StoreFile implements AutoCloseable {
                 key.name());
     }
 
-    /** Skips revisions, so that a restored store does not reuse a resource version that clients saw after the backup. */
+    /**
+     * Skips revisions, so that a restored store does not reuse a resource version that clients saw after the backup.
+     */
     public void skipRevisions(long count) throws IOException {
         update("UPDATE counter SET revision = revision + ?", count);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The columns of built-in kinds, as Kubernetes has them. */
+/** The columns of built-in kinds. Some kinds have fewer than in Kubernetes. */
 final class BuiltinColumns {
     static final String NONE = "<none>";
 

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 
 /**
- * Converts to and from {@code autoscaling/v1}, which has only the CPU utilization metric. Writes preserve the other
- * metrics.
+ * Converts to and from {@code autoscaling/v1}, which has only the CPU utilization metric. The other metrics are taken
+ * from the stored object, if one is given.
  */
 final class AutoscalerConversion implements Conversion {
     private static final String TARGET = "targetCPUUtilizationPercentage";

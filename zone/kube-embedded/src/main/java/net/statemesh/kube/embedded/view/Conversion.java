@@ -20,7 +20,7 @@ public sealed interface Conversion permits AutoscalerConversion, EventConversion
 
     /**
      * Converts to the stored form. Fields that the view lacks come from {@code stored}, which is a missing node for a
-     * new object.
+     * creation or server-side apply.
      */
     void store(ObjectNode shown, JsonNode stored);
 

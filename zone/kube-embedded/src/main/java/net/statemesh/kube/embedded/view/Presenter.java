@@ -126,7 +126,6 @@ public final class Presenter {
         };
     }
 
-    /** Returns the serialized watch event. */
     public byte[] frame(Change change, EventType event) {
         return shares(change.object())
                 ? change.frame(event)

@@ -42,7 +42,10 @@ public interface Versions {
         return in(call, call.type().apiVersion(), object);
     }
 
-    /** Converts to the storage version, so that an old version can be retired once all objects are rewritten. */
+    /**
+     * Converts to the storage version, so that an old version can be retired once all objects are rewritten. A CRD
+     * without a conversion webhook stores the requested version.
+     */
     default ObjectNode stored(ResourceCall call, ObjectNode object) {
         return in(call, call.type().storedApiVersion(), object);
     }

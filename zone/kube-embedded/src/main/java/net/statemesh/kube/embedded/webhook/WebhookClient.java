@@ -44,7 +44,6 @@ final class WebhookClient {
     /** A patch can hold a whole object in base64. */
     static final int MAX_RESPONSE_BYTES = 4 << 20;
 
-    /** The size of the TLS context cache. */
     private static final int MAX_CACHED_BUNDLES = 64;
 
     private static final int HTTPS = 443;
@@ -94,7 +93,6 @@ final class WebhookClient {
         return answer;
     }
 
-    /** Describes a failed call. */
     static String failure(JsonNode config, int timeoutSeconds, Exception failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
