@@ -20,8 +20,8 @@ public final class FileSystemNames {
     public static final String LABEL = ApiGroup.GROUP + "/file-system";
 
     /**
-     * Annotation of a file system that was created for a PersistentVolumeClaim. The value is the claim's name, and the
-     * claim's storage request is the file system's quota.
+     * Annotation of a file system that was created for a PersistentVolumeClaim other than a {@link #sharedClaim}. The
+     * value is the claim's name, and the claim's storage request is the file system's quota.
      */
     public static final String CLAIM = ApiGroup.GROUP + "/claim";
 
@@ -64,7 +64,8 @@ public final class FileSystemNames {
 
     /**
      * Returns the name of the Secret with the passphrase and the keys of a customer's bucket. The owner provides it, or
-     * the master generates the passphrase for a new file system in the zone's storage. It outlives the file system.
+     * the master generates the passphrase for a new file system in the zone's storage. It is not garbage-collected with
+     * the file system, but {@code files delete} may remove it.
      */
     public static String keysSecret(String fileSystem) {
         return "files." + fileSystem;

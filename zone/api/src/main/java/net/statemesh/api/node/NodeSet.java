@@ -13,8 +13,8 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
 /**
- * The result of the election in which the blockchain chooses the nodes that take a zone's new replicas. Running
- * replicas stay on other nodes, unless those are jailed or have no tower. It is stored in the ConfigMap
+ * The result of the election in which the blockchain chooses the nodes that take a zone's new replicas. A node that is
+ * not elected keeps its running replicas, unless it is jailed or has no tower. The result is stored in the ConfigMap
  * {@code statemesh-system/node-set}, which only the master writes. Node conditions and labels cannot hold it, because
  * nodes write those themselves.
  *
