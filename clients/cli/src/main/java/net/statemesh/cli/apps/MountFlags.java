@@ -145,7 +145,7 @@ final class MountFlags {
                 parts.group(4) != null);
     }
 
-    /** Applies {@code --secret}. Errors never quote the argument, which may be the secret itself. */
+    /** Applies {@code --secret}. Errors never quote the FILE part, which may be the secret itself. */
     private List<EnvVariable> secrets(
             List<EnvVariable> before, Map<String, Object> byPath, Function<byte[], EnvVariable.SecretKey> store) {
         Map<String, EnvVariable> variables = new LinkedHashMap<>();

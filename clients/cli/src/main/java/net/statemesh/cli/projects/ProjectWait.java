@@ -23,7 +23,7 @@ final class ProjectWait {
         this.api = api;
     }
 
-    /** Waits until the project's namespace, quota and RBAC permissions exist. Throws if it fails or is deleted. */
+    /** Waits until the phase is Ready for the project's current spec. Throws if the project fails or is deleted. */
     JsonNode ready(String name, Duration timeout) {
         return await(name, timeout, "Ready", project -> {
             JsonNode there = project.orElseThrow(() -> new StateMeshException(
