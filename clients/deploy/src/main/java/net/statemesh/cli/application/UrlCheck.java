@@ -15,8 +15,9 @@ public final class UrlCheck {
     private UrlCheck() {}
 
     /**
-     * Waits at most {@link FirstAnswer#PATIENCE}, and not at all without a generated HTTPS URL or a ready replica.
-     * Custom hosts are skipped, because they may have no DNS record yet.
+     * Polls for {@code within}, capped at {@link FirstAnswer#PATIENCE}; the last request may run past that. Does
+     * nothing without a generated HTTPS URL or a ready replica. Custom hosts are skipped, because they may have no DNS
+     * record yet.
      */
     public static void await(
             FirstAnswer firstAnswer, ApplicationView application, DeployListener listener, Duration within) {
