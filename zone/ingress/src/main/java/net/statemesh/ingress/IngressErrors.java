@@ -13,7 +13,7 @@ public final class IngressErrors {
     public static final ErrorCode PORT_TAKEN = new ErrorCode("SM-INGRESS-002", ErrorKind.USER);
     /** A listener could not be opened, and not because its port is taken. */
     public static final ErrorCode NO_LISTENER = new ErrorCode("SM-INGRESS-003", ErrorKind.PLATFORM);
-    /** State could not be written to disk. */
+    /** Unused: a failure to save routes is only logged. */
     public static final ErrorCode NO_STATE = new ErrorCode("SM-INGRESS-004", ErrorKind.PLATFORM);
 
     private IngressErrors() {}

@@ -7,16 +7,17 @@ import net.statemesh.api.error.StateMeshException;
 
 /**
  * The router's limits and timeouts. A component that is 0 or absent takes the default in parentheses. Timeouts in
- * seconds are checked once a second.
+ * seconds are checked once a second. A route's rules can replace the body limit and the response and tunnel timeouts.
  *
  * @param maxHeadBytes start line and headers of a request or response (32 KiB)
  * @param maxHeaders header lines of one message (100)
  * @param maxRequestBodyBytes body of one request (1 GiB)
  * @param maxConnections concurrent connections per listener (16,384)
- * @param maxConnectionsPerAddress connections per client address, across all listeners (1,024)
+ * @param maxConnectionsPerAddress connections per client address, across all listeners; see
+ *     {@code ConnectionLimits} for exceptions (1,024)
  * @param maxPendingConnects connection attempts in progress per replica and event loop (128)
  * @param maxIdlePerReplica pooled connections per replica and event loop (64)
- * @param maxStreams concurrent HTTP/2 streams per connection (128)
+ * @param maxStreams concurrent HTTP/2 or HTTP/3 streams per connection (128)
  * @param handshakeSeconds time to complete the TLS handshake (10)
  * @param headSeconds time to receive a request's headers (10)
  * @param keepAliveSeconds idle timeout of a client connection (75)

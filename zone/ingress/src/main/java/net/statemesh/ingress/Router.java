@@ -53,8 +53,9 @@ import org.slf4j.LoggerFactory;
  * The ingress router. It forwards HTTPS by host and path, TCP by server name, and UDP by port to ready replicas. It
  * starts with the saved routes of its last run, and keeps its last routes while the API server is unavailable.
  *
- * <p>Each event loop has a {@link RouterLoop} that owns its connections. Slow work, such as issuing certificates,
- * checking passwords and saving routes, runs on bounded thread pools. A sweep drives the timeouts once a second.
+ * <p>Each event loop has a {@link RouterLoop} that owns its connections. Slow work, such as issuing certificates
+ * (except for QUIC), checking passwords and saving routes, runs on bounded thread pools. A sweep drives the timeouts
+ * once a second.
  */
 public final class Router implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
@@ -307,8 +308,8 @@ public final class Router implements AutoCloseable {
     }
 
     /**
-     * Checks all deadlines and saves changed routes, once a second. Deadlines count sweeps instead of clock time, so a
-     * paused router causes no timeouts.
+     * Checks deadlines and saves changed routes, once a second. These deadlines count sweeps instead of clock time, so
+     * they do not expire while the router is paused.
      */
     void sweep() {
         int now = ++tick;
@@ -345,7 +346,10 @@ public final class Router implements AutoCloseable {
         return java.util.Objects.requireNonNull(api, "started");
     }
 
-    /** Returns the bytes that replicas have sent to clients since the previous call, by {@code PROJECT/POD}. */
+    /**
+     * Returns the bytes that replicas have sent to clients since the previous call, by {@code PROJECT/POD}. The first
+     * call starts the counting.
+     */
     public Map<String, Long> takeDeliveredBytes() {
         return meter.usage().takeBytes();
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param httpsListen {@code address:port}, for example {@code 127.0.0.1:8443} or {@code [::]:8443}
  * @param httpListen addresses for plain HTTP that is redirected to HTTPS
  * @param plainListen addresses for plain HTTP that is served, behind a TLS-terminating proxy on a trusted network
- * @param adminListen the address for health and metrics; must be loopback except in a pod, which the kubelet
- *     probes; defaults to {@code 127.0.0.1:0}
+ * @param adminListen the address for health and metrics; must be loopback if {@code kubeconfig} is set; defaults to
+ *     {@code 127.0.0.1:0}
  * @param publicCaCertificate the CA that signs the certificates served to clients
  * @param stateDirectory stores routes and certificates across restarts
  * @param accessLog a file, {@code -} for standard output, or null for none

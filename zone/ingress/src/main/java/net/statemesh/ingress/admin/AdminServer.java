@@ -19,7 +19,7 @@ import net.statemesh.ingress.route.KubernetesRoutes;
 import net.statemesh.ingress.route.LiveRoutes;
 import org.jspecify.annotations.Nullable;
 
-/** Serves {@code /livez}, {@code /readyz} and Prometheus {@code /metrics}. */
+/** Serves {@code /livez}, {@code /readyz}, {@code /metrics} and {@code /metrics/applications}. */
 public final class AdminServer implements AutoCloseable {
 
     /** The liveness timeout. A loop iteration normally takes microseconds. */
@@ -84,7 +84,6 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    /** The router is alive if every event loop runs tasks. */
     private Page alive() {
         List<Future<?>> turns = new ArrayList<>();
         loops.forEach(loop -> turns.add(loop.eventLoop().submit(() -> {})));

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses a chunked body (RFC 9112, 7.1) incrementally to find its end, without copying it. It is strict where parsers
  * differ: sizes are bare hex digits, lines end in CR LF, extensions are short and printable, and trailers may not
- * contain framing or routing headers. The caller limits the body's size, calls {@link #reset} between bodies, and stops
- * after a refusal. Not thread-safe.
+ * contain a header that {@link FieldName} lists. The caller limits the body's size, calls {@link #reset} between
+ * bodies, and stops after a refusal. Not thread-safe.
  */
 public final class ChunkedBody {
     private static final int MAX_SIZE_DIGITS = 15;

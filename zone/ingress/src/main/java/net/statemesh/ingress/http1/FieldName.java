@@ -3,7 +3,10 @@ package net.statemesh.ingress.http1;
 
 import org.jspecify.annotations.Nullable;
 
-/** The headers that the proxy interprets. All others are {@link #OTHER}. */
+/**
+ * The headers that forwarding treats specially. {@link #X_FORWARDED} stands for every {@code X-Forwarded-} name. All
+ * others are {@link #OTHER}.
+ */
 public enum FieldName {
     OTHER(null),
     HOST("host"),

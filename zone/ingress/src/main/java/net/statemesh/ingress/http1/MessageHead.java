@@ -112,7 +112,10 @@ public abstract sealed class MessageHead extends Fields permits RequestHead, Res
         }
     }
 
-    /** Whether a {@code Connection} header lists this field, which is then not forwarded (RFC 9110, 7.6.1). */
+    /**
+     * Whether a {@code Connection} header lists this field, which is then not forwarded (RFC 9110, 7.6.1). Always false
+     * unless the field is {@link FieldName#OTHER}.
+     */
     public final boolean isNamedByConnection(int field) {
         if (!namesFields || name(field) != FieldName.OTHER) {
             return false;

@@ -6,9 +6,9 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The request line and headers (RFC 9112, 3). Parsing validates the syntax and framing, but neither decodes nor
- * normalizes the path. An event loop reuses one instance, whose offsets into the caller's array are valid until the
- * next parse.
+ * The request line and headers (RFC 9112, 3). Parsing validates the syntax, framing and host, and rejects CONNECT and
+ * TRACE. It neither decodes nor normalizes the path. An event loop reuses one instance, whose offsets into the caller's
+ * array are valid until the next parse.
  */
 public final class RequestHead extends MessageHead {
     private static final long HTTP_1_1 = ControlScan.word(Ascii.bytes("HTTP/1.1"), 0);

@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the responses of each application and the bytes of each replica. Each count starts when it is first read. Thread-safe. */
+/**
+ * Counts the responses of each application and the bytes of each replica. Bytes count only after the first
+ * {@link #takeBytes}, and responses after that or the first {@link #metrics}. Thread-safe.
+ */
 public final class ApplicationUsage {
     private static final int MAX_APPLICATIONS = 200_000;
     private static final int FIRST_SERVER_ERROR = 500;
@@ -89,7 +92,10 @@ public final class ApplicationUsage {
         return taken;
     }
 
-    /** Returns the Prometheus text format. A new series is first exported as 0, so that {@code rate()} includes its first requests. */
+    /**
+     * Returns the Prometheus text format. A new series is first exported as 0, so that {@code rate()} includes its
+     * first requests.
+     */
     public synchronized String metrics() {
         countsResponses = true;
         StringBuilder text = new StringBuilder();

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Thread-safe token buckets for all rate limits of a router, in a fixed-size table. Each key stores only the time at
- * which its bucket is full again (GCRA). A full set evicts the key with the earliest such time, so a flood from many
- * addresses does not reset clients that are far over their limit.
+ * Thread-safe token buckets for all rate limits of a router, in a fixed-size, set-associative table. Each key stores
+ * only the time at which its bucket is full again (GCRA). A full set evicts the key with the earliest such time, so a
+ * flood from many addresses does not reset clients that are far over their limit.
  */
 public final class Buckets {
     private static final int SETS = 1 << 14;

@@ -16,7 +16,10 @@ final class RegionalNames {
 
     private RegionalNames() {}
 
-    /** A name that this zone does not serve gets SERVFAIL, so that the resolver asks the name servers of the other zones. */
+    /**
+     * Returns empty outside the region's domain. An address query for a host that this zone does not serve gets
+     * SERVFAIL, so that the resolver asks another zone.
+     */
     static Optional<Message> answer(RegionalHosts region, List<String> authorities, Message query, int turn) {
         if (region.domain().isEmpty() || query.getQuestion() == null) {
             return Optional.empty();

@@ -79,7 +79,6 @@ final class ClientConnection {
         return headers;
     }
 
-    /** The scheme's default port. */
     byte[] defaultPort() {
         return defaultPort;
     }

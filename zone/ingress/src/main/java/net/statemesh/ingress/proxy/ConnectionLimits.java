@@ -12,12 +12,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.ingress.Limits;
 
 /**
- * Limits concurrent client connections per listener and per client address. All event loops share it. Trusted proxies
- * count towards the listener's limit, but have none per address.
+ * Limits concurrent client connections per listener and per client address (an IPv6 /64), and applies the connection
+ * rate limit. All event loops share it. Trusted proxies count towards the listener's limit, but have none per address.
  */
 public final class ConnectionLimits {
     private static final int NETWORK_BYTES = 8;
-    /** The per-address limit once a listener is three quarters full. Otherwise sixteen addresses could fill it. */
+    /**
+     * The per-address limit once a listener is three quarters full, except for loopback. Otherwise sixteen addresses
+     * could fill it.
+     */
     private static final int FEW = 16;
 
     private final Limits limits;

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 
 /**
  * A UDP port that replies from the address to which the client sent. On a wildcard socket the kernel chooses the
- * source, and clients drop replies from an unexpected one. Each local address therefore gets an additional socket.
+ * source, and clients drop replies from an unexpected one. A wildcard listener therefore adds a socket for each address
+ * given to {@link #answerFrom}.
  */
 public final class DatagramListener implements AutoCloseable {
     private final Supplier<Bootstrap> sockets;
@@ -38,7 +39,7 @@ public final class DatagramListener implements AutoCloseable {
         return first;
     }
 
-    /** Sets the machine's current addresses, without blocking. A failed bind is retried by the next call. */
+    /** Sets the addresses that get their own socket, without blocking. A failed bind is retried by the next call. */
     public synchronized void answerFrom(Set<InetAddress> addresses) {
         wanted = isClosed ? Set.of() : addresses;
         first.addListener(_ -> follow());

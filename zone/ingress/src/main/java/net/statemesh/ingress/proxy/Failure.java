@@ -8,7 +8,7 @@ import net.statemesh.ingress.http1.Refusal;
 /**
  * An error that the router returns instead of a replica's response, with the text of its page.
  *
- * @param sentence what happened, without request-specific values
+ * @param sentence what happened, without client input; {@link #with} fills in a {@code %d}
  * @param next what the reader can do
  */
 public record Failure(ErrorCode code, int status, String title, String sentence, String next) {

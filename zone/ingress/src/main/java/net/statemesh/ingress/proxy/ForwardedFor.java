@@ -16,8 +16,9 @@ final class ForwardedFor {
     private ForwardedFor() {}
 
     /**
-     * Each proxy appends its peer, so the list is read from the right. The first address that is not a trusted proxy is the client; the client
-     * itself may have written everything further left. Reading stops at an entry that is not an address.
+     * Each proxy appends its peer, so the list is read from the right. The first address that is not a trusted proxy is
+     * the client; the client itself may have written everything further left. Reading stops at an entry that is not an
+     * address.
      */
     static InetAddress client(String header, InetAddress peer, List<AddressRange> trustedProxies) {
         InetAddress client = peer;

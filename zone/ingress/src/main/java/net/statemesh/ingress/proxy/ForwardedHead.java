@@ -165,7 +165,7 @@ final class ForwardedHead {
         out.writeBytes(bytes, run, head.lineStart(head.count()) - run);
     }
 
-    /** Whether only the router may set this header. */
+    /** Whether the client's header is dropped. The router writes a sane request ID back itself. */
     private static boolean isForgery(FieldName name) {
         return name == FieldName.X_FORWARDED
                 || name == FieldName.X_REQUEST_ID

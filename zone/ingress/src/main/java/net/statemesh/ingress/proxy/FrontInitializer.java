@@ -18,7 +18,10 @@ import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.opening.ProxyHeader;
 import net.statemesh.ingress.tls.SniContexts;
 
-/** Applies the connection limits and installs the protocol handler for each connection of one listener. */
+/**
+ * Applies the connection limits and installs the protocol handler for each connection of one listener. For a peer in
+ * the zone's {@code proxyFrom}, it first reads the client's address from a PROXY header.
+ */
 public final class FrontInitializer extends ChannelInitializer<Channel> {
     private final Map<EventLoop, RouterLoop> loops;
     private final ConnectionLimits connectionLimits;

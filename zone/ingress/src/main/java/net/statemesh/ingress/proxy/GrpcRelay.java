@@ -28,9 +28,10 @@ import net.statemesh.ingress.rules.Rules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Relays one gRPC call frame by frame, including trailers, between the client's stream and an HTTP/2 stream to a
- * replica. Frames are queued until that stream is open, and {@link SentFrames} keeps copies in case the replica rejects
- * the call unread. Confined to the client's event loop. Request rules apply, but response rules do not.
+ * Relays one gRPC call frame by frame between the client's stream and an HTTP/2 stream to a replica. Only the response
+ * keeps its trailers. Frames are queued until that stream is open, and {@link SentFrames} keeps copies in case the
+ * replica rejects the call unread. Confined to the client's event loop. Request rules apply, but response rules do not,
+ * and the body limit checks only a declared length.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class GrpcRelay {
@@ -75,7 +76,7 @@ final class GrpcRelay {
         this.beganTick = quietSinceTick;
     }
 
-    /** Starts a call. The caller may reuse {@code head} afterwards. */
+    /** The caller may reuse {@code head} afterwards. */
     void begin(PathRoute path, RequestHead head, boolean endOfStream, ClientConnection peer) {
         ClientConnection client = peer.clientOf(head, loop.trustedProxies());
         route = path;

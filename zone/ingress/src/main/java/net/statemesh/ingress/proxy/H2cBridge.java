@@ -147,7 +147,10 @@ final class H2cBridge extends ChannelDuplexHandler {
         ctx.fireChannelRead(Unpooled.wrappedBuffer(Ascii.bytes(text)));
     }
 
-    /** Closing an open stream resets it, and servers treat many resets as an attack. A complete stream is left to end by itself. */
+    /**
+     * Closing an open stream resets it, and servers treat many resets as an attack. A complete stream is left to end by
+     * itself.
+     */
     @Override
     public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
         if (requestEnded && unreceivedBytes == 0 && ctx.channel().isActive()) {

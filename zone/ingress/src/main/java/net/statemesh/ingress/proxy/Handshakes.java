@@ -19,7 +19,6 @@ record Handshakes(SniContexts contexts, Executor slowWork, boolean announcesHttp
         SslHandler handler = context instanceof JdkSslContext
                 ? context.newHandler(allocator, slowWork)
                 : context.newHandler(allocator);
-        // The sweep enforces the timeout.
         handler.setHandshakeTimeoutMillis(0);
         return handler;
     }

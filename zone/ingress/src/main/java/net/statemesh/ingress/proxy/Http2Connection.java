@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class validates each frame against its stream's state, dispatches it to an {@link Http2Stream}, and owns the
  * connection's flow-control windows. Streams draw on the send window through {@link #take}, which grants nothing while
  * the socket is not writable. Blocked streams resume when a window grows or the socket drains. Request bytes return to
- * the receive window only once forwarded or discarded, which bounds buffering. A protocol error, or a flood detected by
- * {@link Http2Abuse}, closes the connection with GOAWAY.
+ * the receive window only once forwarded or discarded, which bounds buffering. A decoding error, a connection error or
+ * a flood detected by {@link Http2Abuse} closes the connection with GOAWAY. A malformed request fails only its stream.
  *
  * <p>The connection, its streams and their exchanges are confined to one event loop.
  */
@@ -106,8 +106,8 @@ final class Http2Connection extends SweptHandler {
                 reader.readFrame(ctx, in, frames);
             }
         } catch (Http2Exception e) {
-            // Treat stream errors as connection errors too (RFC 9113, 5.4.1), because the HPACK table may be out of
-            // sync.
+            // Treat the decoder's stream errors as connection errors too (RFC 9113, 5.4.1), because the HPACK table may
+            // be out of sync.
             fail(e.error());
         } finally {
             if (in.isReadable() && !isOver) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * or collects in {@code unread} while reading is paused. A paused stream sends no WINDOW_UPDATE, so it buffers at most
  * {@link #WINDOW_BYTES}.
  *
- * <p>If the response completes before the request, the stream lingers and discards the upload; see {@link #finish}.
+ * <p>If the response completes before the request, the stream lingers and discards the upload, unless it is a gRPC
+ * call, which is reset; see {@link #finish}.
  */
 final class Http2Stream extends StreamFront {
     static final int WINDOW_BYTES = 256 << 10;
@@ -245,8 +246,8 @@ final class Http2Stream extends StreamFront {
     }
 
     /**
-     * The response is complete. RFC 9113, 8.1 allows stopping an unfinished upload with a reset right away, but some versions of curl then discard
-     * the response. The upload gets a moment to end by itself.
+     * The response is complete. RFC 9113, 8.1 allows stopping an unfinished upload with a reset right away, but some
+     * versions of curl then discard the response. The upload gets a moment to end by itself.
      */
     private void finish() {
         if (clientEnded) {

@@ -44,7 +44,7 @@ public final class LoopMetrics {
 
     /**
      * Counts the responses whose status begins with this digit, from 0 to 5. Class 5 includes statuses above 599, and
-     * class 0 counts requests cancelled before a response.
+     * class 0 counts requests cancelled before a response, except gRPC calls (499).
      */
     public long responses(int statusClass) {
         return responses[statusClass];

@@ -9,8 +9,8 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.ProtocolException;
 
 /**
- * A handler that inspects the first bytes of a connection, then removes itself and passes the unconsumed bytes on.
- * Confined to the connection's event loop. Subclasses add the next handler before {@link #handOver}.
+ * Inspects the first bytes of a connection, then removes itself and passes the unconsumed bytes on. Confined to the
+ * connection's event loop. Subclasses add the next handler before {@link #handOver}.
  */
 abstract class Opening extends SweptHandler {
     final RouterLoop loop;

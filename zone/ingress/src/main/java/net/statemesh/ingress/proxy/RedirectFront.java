@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Redirects plain HTTP to HTTPS with 308, which preserves the method and body (RFC 9110, 15.4.9), and serves ACME
- * challenges.
+ * challenges. A host without a route gets 404. Each connection serves one request.
  */
 final class RedirectFront extends SweptHandler {
     private static final int DEFAULT_HTTPS_PORT = 443;

@@ -88,7 +88,6 @@ final class RequestRecord {
         return true;
     }
 
-    /** Reads the ID from the end of the forwarded head. */
     String requestId(ByteBuf head) {
         int from = head.writerIndex() - END_BYTES - requestIdLength;
         return head.toString(from, requestIdLength, java.nio.charset.StandardCharsets.ISO_8859_1);

@@ -9,7 +9,9 @@ import net.statemesh.ingress.route.HostRoutes;
 import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the {@code Location} of a response back from the path that the backend sees to the path that the client uses. */
+/**
+ * Maps the {@code Location} of a response back from the path that the backend sees to the path that the client uses.
+ */
 final class ReverseRewrite {
     private static final Pattern LOCATION =
             Pattern.compile("(https?://([^/?#]*))?(/(?![/\\\\])[^?#]*)(.*)", Pattern.CASE_INSENSITIVE);

@@ -7,8 +7,8 @@ import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the route of a request, for all HTTP versions. It rejects ambiguous paths, and leaves the route's rules to the
- * caller.
+ * Finds the route of a request, for all HTTP versions. It rejects misdirected requests, refused routes and ambiguous
+ * paths, and leaves the route's rules to the caller.
  */
 final class Routing {
     private Routing() {}

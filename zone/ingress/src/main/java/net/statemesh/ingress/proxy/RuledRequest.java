@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * callback runs even if the client has disconnected. Confined to the request's event loop.
  */
 final class RuledRequest {
-    /** Delays rejections, so that a client that retries immediately costs little. */
+    /**
+     * Delays rejections by the address list or a rate limit, so that a client that retries immediately costs little.
+     */
     private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The longest that a request waits for the {@code bytesPerSecond} limit. */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);

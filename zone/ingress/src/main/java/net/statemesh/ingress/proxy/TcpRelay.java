@@ -27,8 +27,9 @@ import net.statemesh.ingress.route.PathRoute;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Relays one TCP connection between a client and a replica. Either side may half-close. Both run on the client's event
- * loop. The address list, connection rate and client certificate were checked before the relay is installed.
+ * Relays one TCP connection between a client and a replica. Either side may half-close, but the replica's half-close
+ * ends a connection whose TLS the router terminates. Both sides run on the client's event loop. The address list,
+ * connection rate and client certificate were checked before the relay is installed.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class TcpRelay extends SweptHandler {

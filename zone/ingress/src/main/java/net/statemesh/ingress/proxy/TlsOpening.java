@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the server name from the ClientHello on the HTTPS port, and chooses HTTP, a TCP relay with TLS termination, or
- * passthrough.
+ * passthrough. It first responds to PostgreSQL's TLS request, if any, and applies a relay's address list and rate
+ * limits.
  */
 final class TlsOpening extends Opening {
     /** A fatal alert, unrecognized_name (RFC 6066, 3). */

@@ -82,7 +82,10 @@ final class UdpSession extends ChannelInboundHandlerAdapter {
         introduce();
     }
 
-    /** On a connected socket, Netty sees an empty datagram only through recvmmsg, which it uses when the buffer has space for two. */
+    /**
+     * On a connected socket, Netty sees an empty datagram only through recvmmsg, which it uses when the buffer has
+     * space for two.
+     */
     private static Bootstrap withEmptyDatagrams(Bootstrap socket) {
         return Epoll.isAvailable()
                         && socket.config().group() instanceof IoEventLoop io

@@ -25,16 +25,17 @@ import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desired routes of one application, {@link IngressRoutes Ingress} or {@link DomainRoutes custom domain}. Each
- * router computes its own, and {@link RouteStore} saves them as JSON for that router's next start.
+ * The desired routes of one application, {@link IngressRoutes Ingress}, {@link DomainRoutes custom domain} or regional
+ * name, or of the console. Each router computes its own, and {@link RouteStore} saves them as JSON for that router's
+ * next start.
  *
  * @param application the name, with a prefix such as {@code ingress/} for other kinds
- * @param createdMillis the Unix creation time; it decides a conflict between projects, and between paths of equal precedence
+ * @param createdMillis the Unix creation time, which {@link #OLDEST_FIRST} uses to order competing claims
  * @param paths in the order of the entrypoints
- * @param alive the endpoints of all live replicas, ready or not; one that leaves this list is drained
+ * @param alive the endpoints of all live replicas, ready or not; one that no object lists any longer is drained
  * @param stopped whether the application is stopped or manually scaled to zero
  * @param aliasOf for a domain or regional name, the name of its application
- * @param mirrorOf for those, the generated host whose routes it serves
+ * @param mirrorOf for those, the generated host whose routes it serves; null for a bucket's website
  */
 public record ApplicationRoutes(
         String project,
@@ -45,7 +46,7 @@ public record ApplicationRoutes(
         boolean stopped,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String aliasOf,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String mirrorOf) {
-    /** Orders applications before Ingresses, then by age, then by name, so that all routers agree. */
+    /** Orders Ingresses last, then by age, then by name, so that all routers agree. */
     public static final Comparator<ApplicationRoutes> OLDEST_FIRST = Comparator.<ApplicationRoutes, Boolean>comparing(
                     ApplicationRoutes::isIngress)
             .thenComparingLong(routes -> routes.createdMillis)
@@ -166,7 +167,7 @@ public record ApplicationRoutes(
         return project + "/" + application;
     }
 
-    /** Computes an application's routes from all of its pods. Only granted hosts get routes. */
+    /** Takes all of the application's pods. Only granted hosts get routes. */
     public static ApplicationRoutes of(Application application, List<Pod> pods, ZoneSettings zone) {
         List<Pod> replicas = pods.stream()
                 .filter(Replicas::isAlive)
@@ -209,7 +210,10 @@ public record ApplicationRoutes(
                 stopped);
     }
 
-    /** Routers see a spec before the master has validated it. An entrypoint with invalid rules is closed, because one of them may be a guard. */
+    /**
+     * Routers see a spec before the master has validated it. An entrypoint with invalid rules is closed, because one of
+     * them may be a guard.
+     */
     private static Handling handling(Application application, Entrypoint entrypoint, List<Pod> ready) {
         Refused pattern = entrypoint.routePath().refused();
         if (pattern != null) {

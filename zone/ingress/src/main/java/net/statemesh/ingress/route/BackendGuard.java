@@ -11,13 +11,18 @@ import net.statemesh.api.route.RouteRules;
 import net.statemesh.ingress.rules.CanonicalPath;
 
 /**
- * The paths of a backend that one route leads to, and the guard that the route puts on them. It does not depend on the host or the replicas.
+ * The paths of a backend that one route leads to, and the guard that the route puts on them. It does not depend on the
+ * host or the replicas.
  *
  * @param path as the backend sees it, after rewrites
- * @param rules only the guard; without one, a route that passes on its guard is refused
+ * @param rules only the address list, passwords and client CA; none if the guarding route is refused, which closes
+ *     the routes that inherit from it
  */
 record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, RouteRules rules) {
-    /** Among guards on the same path, one that can be inherited comes first. The text decides the rest, so that all routers agree. */
+    /**
+     * Among guards on the same path, one that can be inherited comes first. The text decides the rest, so that all
+     * routers agree.
+     */
     static final Comparator<BackendGuard> MOST_SPECIFIC_FIRST = Comparator.comparingInt(BackendGuard::specificity)
             .thenComparing(BackendGuard::isPortable)
             .reversed()
@@ -56,7 +61,10 @@ record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, Route
                 && inner.segments().subList(0, prefix.size()).equals(prefix);
     }
 
-    /** A client certificate is requested in the handshake of a whole host, so another host cannot ask for it on one path. */
+    /**
+     * A client certificate is requested in the handshake of a whole host, so another host cannot ask for it on one
+     * path.
+     */
     boolean isPortable() {
         return rules.restrictsAccess() && rules.clientAuthority() == null;
     }

@@ -13,8 +13,9 @@ import net.statemesh.api.route.RequestMatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the guards on each backend and the objects whose open routes lead to it. A change rebuilds other hosts only when a backend gains or loses
- * a distinct guard, and then only the hosts of that backend. Applications without guards take no space here. Used by one thread.
+ * Knows the guards on each backend and the objects whose open routes lead to it. A change rebuilds other hosts only
+ * when a backend gains or loses a distinct guard, and then only the hosts of that backend. Applications without guards
+ * take no space here. Used by one thread.
  */
 final class BackendIndex {
     private record Backend(String project, String id) {}
@@ -78,8 +79,8 @@ final class BackendIndex {
     }
 
     /**
-     * Whether a guarded route of the same host takes the place of {@code guard}. Either it guards the same paths, which {@link Guards} then
-     * protects, or the open route lies below it and is a deliberate exception.
+     * Whether a guarded route of the same host takes the place of {@code guard}. Either it guards the same paths, which
+     * {@link Guards} then protects, or the open route lies below it and is a deliberate exception.
      */
     private static boolean settles(HostPaths.Claimed neighbor, BackendGuard guard, HostPaths.Claimed open) {
         if (!neighbor.passesOnGuard() || Collections.disjoint(neighbor.backends(), open.backends())) {

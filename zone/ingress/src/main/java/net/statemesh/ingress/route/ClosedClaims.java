@@ -10,7 +10,10 @@ import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
 import net.statemesh.ingress.route.ApplicationRoutes.PathClaim;
 
-/** The paths that the master has closed on an application's hosts, because it could not store the Ingress that would guard them. */
+/**
+ * The paths that the master has closed on an application's hosts, because it could not store the Ingress that would
+ * guard them.
+ */
 final class ClosedClaims {
     private ClosedClaims() {}
 

@@ -19,7 +19,10 @@ import net.statemesh.api.route.TrafficLimits;
 import net.statemesh.ingress.route.ApplicationRoutes.PathClaim;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of the console's host name. They lead to the console on the router's own machine, or else to the console's pods. */
+/**
+ * The routes of the console's host name. They lead to the local console if one is configured, even while it is down,
+ * and otherwise to the console's pods.
+ */
 final class ConsoleRoutes implements AutoCloseable {
     /** No application has such a name. */
     private static final String NAME = "zone/console";

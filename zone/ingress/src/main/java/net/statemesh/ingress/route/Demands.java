@@ -36,7 +36,6 @@ public final class Demands {
         return applications.isEmpty();
     }
 
-    /** The number of held requests. */
     public int held() {
         return held.get();
     }
@@ -54,7 +53,7 @@ public final class Demands {
         applications.values().forEach(demand -> demand.endPeriod(seconds));
     }
 
-    /** Builds a report. If it must be truncated, applications with held requests come first. */
+    /** If the report must be truncated, applications with held requests come first. */
     public TrafficReport report() {
         List<Map.Entry<String, Demand>> busy = new ArrayList<>();
         for (Map.Entry<String, Demand> each : applications.entrySet()) {

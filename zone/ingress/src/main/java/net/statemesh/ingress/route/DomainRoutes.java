@@ -38,7 +38,10 @@ final class DomainRoutes {
         return domain.getSpec() == null ? "" : domain.getSpec().bucket();
     }
 
-    /** Returns empty unless the master has verified that the domain's DNS points to this application, or for a bucket to its project. */
+    /**
+     * Returns empty unless the master has verified that the domain's DNS points to this application, or for a bucket to
+     * its project.
+     */
     static Optional<ApplicationRoutes> of(CustomDomain domain, ApplicationRoutes application, ZoneSettings zone) {
         String name = domain.getMetadata().getName();
         String provenFor =

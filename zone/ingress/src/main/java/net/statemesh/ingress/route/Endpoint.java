@@ -23,7 +23,8 @@ public record Endpoint(
      * How the router connects to the replica.
      *
      * @param http2 whether all requests use HTTP/2; gRPC calls always do
-     * @param verified with {@code tls}, how to verify the certificate; null accepts any, as other ingress controllers do by default
+     * @param verified with {@code tls}, how to verify the certificate; null accepts any, as other ingress
+     *     controllers do by default
      */
     public record Transport(
             boolean http2, boolean tls, @Nullable BackendTls verified) {}

@@ -14,11 +14,12 @@ import net.statemesh.ingress.rules.PlainPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds requests that match one route of a host but that the backend could read as a path of another, guarded route. Routing compares bytes, so
- * {@code /ADMIN} goes to the route for {@code /}; this check then rejects it because of the guard on {@code /admin}.
+ * Finds requests that match one route of a host but that the backend could read as a path of another, guarded route.
+ * Routing compares bytes, so {@code /ADMIN} goes to the route for {@code /}; this check then rejects it because of the
+ * guard on {@code /admin}.
  *
- * <p>Everything that depends only on the routes is computed when the table is built. A plain path that does not begin like a guarded one is
- * decided without allocation.
+ * <p>Everything that depends only on the routes is computed when the table is built. A plain path that does not begin
+ * like a guarded one is decided without allocation.
  */
 final class Guards {
     private static final byte[] INDEX = Ascii.bytes("/index");
@@ -84,7 +85,10 @@ final class Guards {
         return isNeeded ? new Guards(routes) : null;
     }
 
-    /** Whether the path {@code bytes[from, to)}, which matched {@code found}, could reach a guarded resource without passing its guard. */
+    /**
+     * Whether the path {@code bytes[from, to)}, which matched {@code found}, could reach a guarded resource without
+     * passing its guard.
+     */
     boolean areBypassed(PathRoute found, byte[] bytes, int from, int to, @Nullable RequestHead request) {
         boolean isPlain = PlainPath.isPlain(bytes, from, to);
         if (!isPlain && found.rewrites() && PlainPath.climbs(text(bytes, from, to))) {
@@ -109,7 +113,10 @@ final class Guards {
         return !throughRewrites.isEmpty() && isRewrittenIntoAGuard(found, bytes, from, to, request);
     }
 
-    /** Compares the paths that the backend sees. A guard that is mapped to the backend's root does not claim the other routes to that backend. */
+    /**
+     * Compares the paths that the backend sees. A guard that is mapped to the backend's root does not claim the other
+     * routes to that backend.
+     */
     private boolean isRewrittenIntoAGuard(
             PathRoute found, byte[] bytes, int from, int to, @Nullable RequestHead request) {
         List<Guard> reachable = throughRewrites.get(found);

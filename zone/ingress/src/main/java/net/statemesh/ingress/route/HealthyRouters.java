@@ -12,7 +12,7 @@ import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.route.AddressRange;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the public addresses of healthy routers. Pure. */
+/** Computes the addresses of healthy routers: their nodes' external IPs, or else the internal ones. Pure. */
 final class HealthyRouters {
     private HealthyRouters() {}
 

@@ -35,7 +35,10 @@ final class HostPaths {
             return Objects.requireNonNullElse(handling().rules(), RouteRules.NONE);
         }
 
-        /** Its {@link BackendIds}. A UDP port is not the TCP port with the same number, and only its own entrypoint leads to it. */
+        /**
+         * Its {@link BackendIds}. A UDP port is not the TCP port with the same number, and only its own entrypoint
+         * leads to it.
+         */
         List<String> backends() {
             if (by.isIngress() || handling().protocol() == Entrypoint.Protocol.UDP) {
                 return claim.backends();
@@ -71,10 +74,12 @@ final class HostPaths {
     }
 
     /**
-     * The project that claimed the host first owns it. Within that project, {@link Precedence} and then age decide each path. A host that does
-     * not serve HTTP has one route. A custom domain also gets every route of the host that it mirrors, so that it has the same guards.
+     * The project of the first claimant owns the host. Within that project, {@link Precedence} and then the claimants'
+     * order decide each path. A refused subtree removes the open routes below it. A host that does not serve HTTP has
+     * one route. A custom domain also gets every route of the host that it mirrors, so that it has the same guards.
      *
-     * @param claimants gives those of a host in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one for {@code host}
+     * @param claimants gives those of a host in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one
+     *     for {@code host}
      */
     static List<Claimed> of(String host, Function<String, Collection<ApplicationRoutes>> claimants) {
         List<Claimed> all = new ArrayList<>(claimed(host, claimants.apply(host)));

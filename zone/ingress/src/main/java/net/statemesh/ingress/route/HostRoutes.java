@@ -71,7 +71,9 @@ public final class HostRoutes {
         return new HostRoutes(host, routes, inherited);
     }
 
-    /** A connection can reach every path of its backend, so it can inherit only a guard that all guarded paths agree on. */
+    /**
+     * A connection can reach every path of its backend, so it can inherit only a guard that all guarded paths agree on.
+     */
     private static ApplicationRoutes.PathClaim forConnections(HostPaths.Claimed path, List<BackendGuard> guards) {
         if (guards.isEmpty()) {
             return path.claim();
@@ -159,7 +161,6 @@ public final class HostRoutes {
         return host;
     }
 
-    /** Best match first. */
     public List<PathRoute> routes() {
         return List.of(routes);
     }

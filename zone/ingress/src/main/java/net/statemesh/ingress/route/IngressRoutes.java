@@ -58,8 +58,9 @@ record IngressRoutes(
     }
 
     /**
-     * The paths on the hosts that the master has granted. A verified domain belongs to the project already, so its paths do not wait for the
-     * grant: the domain would otherwise be served for a moment without the guards of this Ingress.
+     * The paths on the hosts that the master has granted. A verified domain belongs to the project already, so its
+     * paths do not wait for the grant: the domain would otherwise be served for a moment without the guards of this
+     * Ingress.
      */
     static List<IngressPath> granted(Ingress ingress, ZoneSettings zone, Predicate<String> isVerified) {
         List<String> held = IngressNames.held(ingress);
@@ -156,7 +157,10 @@ record IngressRoutes(
                 backends);
     }
 
-    /** The Gateway API requires 500 for a backend that does not exist. A plain Ingress path returns 503, like one without ready replicas. */
+    /**
+     * The Gateway API requires 500 for a backend that does not exist. A plain Ingress path returns 503, like one
+     * without ready replicas.
+     */
     private static @Nullable Branching branching(IngressPath path, List<ServiceBackend> services) {
         Branch branch = path.branch();
         List<Branching.Share> shares = services.isEmpty()
@@ -223,8 +227,9 @@ record IngressRoutes(
     }
 
     /**
-     * Only a pod can resolve a named target port. While an application has none, the name may stand for the port of any entrypoint, so that the
-     * request that wakes the application cannot skip a guard. A Service port with the number of an entrypoint is taken to lead there.
+     * Only a pod can resolve a named target port. While an application has none, the name may stand for the port of any
+     * entrypoint, so that the request that wakes the application cannot skip a guard. A Service port with the number of
+     * an entrypoint is taken to lead there.
      */
     private List<String> possibleTargets(Service service, ServicePort port) {
         Application application = IngressPath.selectorOf(service)

@@ -133,8 +133,8 @@ final class IngressWatch implements AutoCloseable {
     }
 
     /**
-     * Whether all needed watches have synced, starting those of the backends on first need. Until then, saved routes
-     * stay in use.
+     * Whether all needed watches have synced, or listing Ingresses was refused. It starts the backends' watches on
+     * first need. While it is false, saved routes stay in use.
      */
     boolean isKnown(ZoneSettings zone, Collection<String> keys) {
         if (!ingresses.hasSynced()) {
@@ -182,7 +182,10 @@ final class IngressWatch implements AutoCloseable {
                         : IngressNames.held(ingress).contains(host));
     }
 
-    /** Adds the Ingresses of the projects whose domains are among the keys, so that a domain and its guards take effect in the same table. */
+    /**
+     * Adds the Ingresses of the projects whose domains are among the keys, so that a domain and its guards take effect
+     * in the same table.
+     */
     Set<String> withThoseOnDomains(Set<String> keys) {
         Set<String> all = new HashSet<>(keys);
         keys.stream()

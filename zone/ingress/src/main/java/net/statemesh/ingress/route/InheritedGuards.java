@@ -11,8 +11,9 @@ import net.statemesh.ingress.rules.PlainPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guards that the open routes of one host inherit from other routes to their backends. For each guard, an open route has a variant that
- * differs only in that guard. A request gets the variant if the backend could read its path as a guarded one. Not changed once it is in a table.
+ * The guards that the open routes of one host inherit from other routes to their backends. For each guard, an open
+ * route has a variant that differs only in that guard. A request gets the variant if the backend could read its path as
+ * a guarded one. Not changed once it is in a table.
  */
 final class InheritedGuards {
     private final IdentityHashMap<PathRoute, List<Variant>> ofOpenRoute = new IdentityHashMap<>();
@@ -81,7 +82,9 @@ final class InheritedGuards {
         return found;
     }
 
-    /** Whether servers disagree on what the path means, so that passing the selected guard could lead past another one. */
+    /**
+     * Whether servers disagree on what the path means, so that passing the selected guard could lead past another one.
+     */
     boolean isAmbiguous(PathRoute selected, byte[] bytes, int from, int to) {
         Variant variant = ofVariant.get(selected);
         if (variant == null || PlainPath.isPlain(bytes, from, to)) {

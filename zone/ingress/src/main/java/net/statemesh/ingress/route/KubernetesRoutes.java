@@ -45,8 +45,9 @@ import org.slf4j.LoggerFactory;
  * Watches applications, Ingresses, domains, pods, nodes and the zone settings, and reconciles {@link LiveRoutes}.
  *
  * <p>Informer threads record the keys of changed objects. One worker thread recomputes those keys from the informer
- * caches and applies them together. It waits for the initial lists, because partial data would remove routes. While the
- * API server is unavailable, the routes stay unchanged.
+ * caches and applies them together. It waits for the initial lists of applications, pods, nodes and settings, because
+ * partial data would remove routes. Ingresses and domains keep their saved routes until their own lists arrive. While
+ * the API server is unavailable, the routes stay unchanged.
  */
 public final class KubernetesRoutes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesRoutes.class);
@@ -111,7 +112,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         healthyRouters = HealthyRouters.of(routers.getStore().list(), nodes.getStore()::getByKey);
     }
 
-    /** Returns the public addresses of the healthy router pods. */
+    /** Returns the node addresses of the healthy router pods, or of all if none is healthy. */
     public List<InetAddress> healthyRouters() {
         return healthyRouters;
     }
@@ -264,7 +265,10 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
     }
 
-    /** Returns empty for an invalid application, which keeps its current routes and does not affect others. */
+    /**
+     * Returns empty for an invalid application, which keeps its own routes but loses those of its domains and regional
+     * name.
+     */
     private Optional<ApplicationRoutes> routesOf(String key, Application application, ZoneSettings zone) {
         return routesOf(
                 application,
@@ -296,7 +300,6 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
     }
 
-    /** Returns the endpoints of replicas on dead nodes. */
     private Set<Endpoint> lost(ZoneSettings zone) {
         if (deadNodes.isEmpty()) {
             return Set.of();

@@ -102,7 +102,10 @@ public final class PathRoute {
                 null);
     }
 
-    /** The replicas among which the next request is balanced: those of one release or backend. A backend that does not exist has none. */
+    /**
+     * The replicas among which the next request is balanced: those of one release or backend. A backend that does not
+     * exist has none.
+     */
     public PathRoute nextShare() {
         return weights == null ? this : shares.get(weights.next());
     }
@@ -136,7 +139,10 @@ public final class PathRoute {
         return canonical;
     }
 
-    /** Grows with the number of segments. An exact path ranks above the prefix with the same segments, and a default backend ranks last. */
+    /**
+     * Grows with the number of segments. An exact path ranks above the prefix with the same segments, and a default
+     * backend ranks last.
+     */
     int specificity() {
         return specificity;
     }

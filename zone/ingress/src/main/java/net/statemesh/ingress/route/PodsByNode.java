@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
 
-/** Finds the pods of some nodes by an index. A large zone nearly always has a dead node, whose pods every route update needs. */
+/**
+ * Finds the pods of some nodes by an index. A large zone nearly always has a dead node, whose pods every route update
+ * needs.
+ */
 final class PodsByNode {
     private static final String INDEX = "node";
 

@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.ingress.route.ApplicationRoutes.PathClaim;
 
-/** A regional host name serves what the application's generated name serves. Without a ready local replica, it uses the other zone's. Pure. */
+/**
+ * A regional host name serves what the application's generated name serves. Without a ready local replica, it uses the
+ * other zone's. Pure.
+ */
 final class RegionalRoutes {
     private static final String PREFIX = "regional/";
 

@@ -31,13 +31,13 @@ public final class RouteLedger {
     /** A new table, and the endpoints of terminated replicas, whose connections must be drained. */
     public record Change(RouteTable table, List<Endpoint> ended) {}
 
-    /** Sets an application's routes. Returns null if they are unchanged. */
+    /** Returns null if the routes are unchanged. */
     public @Nullable Change put(ApplicationRoutes routes) {
         ApplicationRoutes old = applications.put(routes.key(), routes);
         return routes.equals(old) ? null : replace(old, routes);
     }
 
-    /** Removes an application. Returns null if it was unknown. */
+    /** Returns null if the key was unknown. */
     public @Nullable Change remove(String key) {
         ApplicationRoutes old = applications.remove(key);
         return old == null ? null : replace(old, null);

@@ -68,7 +68,7 @@ public final class RouteStore {
         return routes.changes() != savedChanges;
     }
 
-    /** Writes the routes if they have changed. */
+    /** Writes changed routes. A failure is only logged. */
     public synchronized void save() {
         long changes = routes.changes();
         if (changes == savedChanges) {

@@ -10,11 +10,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form in which guards and requests are compared. Two paths have the same form if some common server treats them as the same resource: they
- * may differ in case, percent-encoding (also repeated), Unicode normalization, backslashes, empty segments, path parameters and trailing dots.
+ * The form in which guards and requests are compared. Two paths have the same form if some common server treats them as
+ * the same resource: they may differ in case, percent-encoding (also repeated), Unicode normalization, backslashes,
+ * empty segments, path parameters and trailing dots.
  *
  * @param segments folded, and none of them empty
- * @param unordered whether servers disagree on which segments remain, as with {@code ..}; any segment may then be dropped
+ * @param unordered whether servers disagree on which segments remain, as with {@code ..}; any segment may then be
+ *     dropped
  * @param truncated whether the path contains a character at which some servers stop reading
  */
 public record CanonicalPath(List<String> segments, boolean unordered, boolean truncated) {
@@ -84,7 +86,9 @@ public record CanonicalPath(List<String> segments, boolean unordered, boolean tr
         return part.substring(0, end).stripLeading();
     }
 
-    /** The segments without {@code .html} and a final {@code index}: static servers give one file all of these names. */
+    /**
+     * The segments without {@code .html} and a final {@code index}: static servers give one file all of these names.
+     */
     public List<String> page() {
         List<String> page = new ArrayList<>(segments);
         if (!page.isEmpty()) {
@@ -100,7 +104,10 @@ public record CanonicalPath(List<String> segments, boolean unordered, boolean tr
         return segment.endsWith(HTML) ? segment.substring(0, segment.length() - HTML.length()) : segment;
     }
 
-    /** Whether some server could read this request path as the configured path or, unless {@code exact}, as a path below it. */
+    /**
+     * Whether some server could read this request path as the configured path or, unless {@code exact}, as a path below
+     * it.
+     */
     public boolean mayReach(CanonicalPath configured, boolean exact) {
         List<String> page = configured.page();
         if (unordered) {

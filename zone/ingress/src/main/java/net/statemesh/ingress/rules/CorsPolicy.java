@@ -69,7 +69,10 @@ public final class CorsPolicy {
                 + Objects.requireNonNullElse(cors.maxAgeSeconds(), MAX_AGE_SECONDS) + "\r\n";
     }
 
-    /** A literal {@code *} would not cover requests with credentials, nor the Authorization header, so the request is echoed. */
+    /**
+     * A literal {@code *} would not cover requests with credentials, nor the Authorization header, so the request is
+     * echoed.
+     */
     private static String allowed(List<String> configured, String requested) {
         return configured.isEmpty() || configured.contains("*") ? requested : String.join(", ", configured);
     }

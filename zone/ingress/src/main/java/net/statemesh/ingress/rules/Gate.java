@@ -12,8 +12,9 @@ import net.statemesh.ingress.limit.Rate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces a route's address list and rate limits, for every protocol. Rejections are counted in
- * {@link Meter#refusals}. Thread-safe. Every call must pass the same {@link Meter}.
+ * Enforces a route's address list and rate limits, for every protocol. With {@code countOnly}, the rate limits reject
+ * nothing, but the address list still does. Violations are counted in {@link Meter#refusals}. Thread-safe. Every call
+ * must pass the same {@link Meter}.
  */
 public final class Gate {
     /** The wait time for a client that is never admitted. */

@@ -2,8 +2,9 @@
 package net.statemesh.ingress.rules;
 
 /**
- * Entity tags of responses that the router compresses. Different bytes need a different strong tag (RFC 9110, 8.8.3.3). A weak tag would never
- * satisfy {@code If-Match}, so the tag gets a suffix, which is removed again from conditional requests.
+ * Entity tags of responses that the router compresses. Different bytes need a different strong tag (RFC 9110, 8.8.3.3).
+ * A weak tag would never satisfy {@code If-Match}, so the tag gets a suffix, which is removed again from conditional
+ * requests.
  */
 public final class GzipTags {
     private static final String SUFFIX = "-sm-gzip\"";

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
-/** Normalizes a path as the most lenient server would. */
+/** Normalizes the syntax of a path. It decodes escapes once and keeps the case; {@link CanonicalPath} goes further. */
 public final class PlainPath {
     private PlainPath() {}
 
@@ -30,7 +30,7 @@ public final class PlainPath {
         return "/" + String.join("/", elements) + (decoded.endsWith("/") && !elements.isEmpty() ? "/" : "");
     }
 
-    /** Whether {@code bytes[from, to)} is free of syntax that servers normalize. */
+    /** Whether {@code bytes[from, to)} is free of syntax that servers normalize, apart from case and final dots. */
     public static boolean isPlain(byte[] bytes, int from, int to) {
         for (int at = from; at < to; at++) {
             byte each = bytes[at];
@@ -48,7 +48,7 @@ public final class PlainPath {
         return true;
     }
 
-    /** Whether the path has a {@code ..} segment in any spelling. */
+    /** Whether the path has a {@code ..} segment after decoding once, also with backslashes or parameters. */
     public static boolean climbs(String path) {
         return Stream.of(decoded(path).split("[/\\\\]", -1))
                 .anyMatch(element -> element.split("[;#]", 2)[0].equals(".."));

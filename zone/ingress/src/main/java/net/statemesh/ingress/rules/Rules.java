@@ -60,7 +60,10 @@ public final class Rules {
         return authority;
     }
 
-    /** Whether the rules restrict access, which a client might evade with another spelling of the path. */
+    /**
+     * Whether the rules restrict access, limit traffic or close the route for maintenance, which a client might evade
+     * with another spelling of the path.
+     */
     public boolean guards() {
         return passwords != null
                 || authority != null

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores certificates on disk, one file pair per host. It issues a new one if the stored one is missing, damaged, from
- * another CA or about to expire.
+ * another CA or past two thirds of its lifetime. Above {@code maxCertificates}, it deletes the oldest.
  */
 public final class HostCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);

@@ -53,7 +53,10 @@ public final class IssuedCertificates implements ResourceEventHandler<Secret> {
         }
     }
 
-    /** Returns the certificate of a domain, or else the wildcard certificate of its parent, as a regional host name needs. */
+    /**
+     * Returns the certificate of a domain, or else the wildcard certificate of its parent, as a regional host name
+     * needs.
+     */
     public @Nullable Identity find(String domain) {
         Identity own = identities.get(domain);
         return own == null ? wildcardOf(domain.substring(domain.indexOf('.') + 1)) : own;

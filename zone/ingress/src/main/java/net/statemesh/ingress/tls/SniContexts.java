@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Selects the TLS context for a server name. Names directly below the zone, names without a route, and a missing name
  * get the zone's wildcard certificate, so generated names share one key and invented names cost none. A certificate
- * from an ACME CA is preferred. Otherwise the zone's public CA issues one, off the event loops. Thread-safe. The server
- * name may be any client input.
+ * from an ACME CA is preferred. Otherwise the zone's public CA issues one, off the event loops except in
+ * {@link #forQuic}. Thread-safe. The server name may be any client input.
  */
 public final class SniContexts implements AsyncMapping<String, SslContext> {
     private static final Logger LOG = LoggerFactory.getLogger(SniContexts.class);
@@ -164,7 +164,6 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         }
     }
 
-    /** Returns the certificate's names for the requested server name. */
     private List<String> names(@Nullable String serverName) {
         Routes now = routes.get();
         ZoneSettings zone = now.zone();
