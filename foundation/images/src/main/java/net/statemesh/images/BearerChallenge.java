@@ -39,7 +39,10 @@ record BearerChallenge(URI realm, String service, String scope) {
         }
     }
 
-    /** Whether it names a zone's token service on the registry's own host. No other service may see the zone's credentials. */
+    /**
+     * Whether it names a zone's token service on the registry's own host. No other service may see the zone's
+     * credentials.
+     */
     boolean isOfZone(URI registry) {
         return service.equals(Registry.ZONE_SERVICE)
                 && "https".equals(realm.getScheme())

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Passes {@code ARG} values to buildah through its environment, which other users cannot read. */
+/**
+ * Passes {@code ARG} values to buildah through its environment, which other users cannot read. Reserved names are the
+ * exception, and their values appear on the command line.
+ */
 record BuildArguments(List<String> flags, Map<String, String> environment) {
     /** These variables would affect buildah or its children, so they are passed as arguments instead. */
     private static final Pattern RESERVED_NAMES = Pattern.compile(

@@ -26,7 +26,6 @@ public record Digest(String value) {
         return ofHash(sha256().digest(content));
     }
 
-    /** Completes the hash and returns its digest. */
     public static Digest finish(MessageDigest sha256) {
         return ofHash(sha256.digest());
     }

@@ -16,7 +16,8 @@ public final class DockerfileBuild {
      * Credentials for the registry. Certificates and the key are in PEM.
      *
      * @param authority a CA to trust in addition to those of the platform
-     * @param apiToken a token of the zone's API; give it only to a registry that {@linkplain Registry#acceptsApiTokens accepts} it
+     * @param apiToken a token of the zone's API; give it only to a registry that
+     *     {@linkplain Registry#acceptsApiTokens accepts} it
      */
     public record Credentials(
             @Nullable String authority,
@@ -87,7 +88,7 @@ public final class DockerfileBuild {
 
     /**
      * Builds and pushes the image. It reuses unchanged steps from the last build of {@code repository}, so equal inputs
-     * give the same image.
+     * give the same image while that build is cached.
      */
     public static Built build(
             Path folder, BuildOptions options, String registry, String repository, Credentials credentials) {

@@ -16,7 +16,7 @@ public final class ImageErrors {
     public static final ErrorCode PROGRAM_MISSING = new ErrorCode("SM-IMAGE-004", ErrorKind.USER);
     /** The Dockerfile did not build. */
     public static final ErrorCode BUILD_FAILED = new ErrorCode("SM-IMAGE-005", ErrorKind.USER);
-    /** The registry did not respond. */
+    /** The registry did not respond, or a push was interrupted or failed in buildah. */
     public static final ErrorCode REGISTRY_UNREACHABLE = new ErrorCode("SM-IMAGE-010", ErrorKind.PLATFORM);
     /** The registry returned an error. */
     public static final ErrorCode REGISTRY_REFUSED = new ErrorCode("SM-IMAGE-011", ErrorKind.PLATFORM);

@@ -13,7 +13,6 @@ record Layer(Path file, LayerDescriptor descriptor) {
         return descriptor.diffId();
     }
 
-    /** Returns the compressed size. */
     long sizeBytes() {
         return descriptor.sizeBytes();
     }

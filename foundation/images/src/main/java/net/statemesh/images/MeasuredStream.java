@@ -39,7 +39,7 @@ final class MeasuredStream extends FilterOutputStream {
         progress.accept(length);
     }
 
-    /** Returns the digest. Call it only once. */
+    /** Call this only once. */
     Digest digest() {
         return Digest.finish(sha256);
     }

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 
-/** A packed image: layers in files below {@code spool}, configuration and manifest in memory. Closing deletes the files. */
+/**
+ * A packed image: layers in files below {@code spool}, configuration and manifest in memory. Closing deletes the files.
+ */
 public final class OciImage implements AutoCloseable {
     private final Path spool;
     private final List<Layer> layers;

@@ -124,7 +124,9 @@ public final class Registry implements AutoCloseable {
         });
     }
 
-    /** Whether this is a zone's own registry, which accepts API tokens. False also if it cannot be reached or verified. */
+    /**
+     * Whether this is a zone's own registry, which accepts API tokens. False also if it cannot be reached or verified.
+     */
     public boolean acceptsApiTokens() {
         try {
             return http.zoneChallenge().isPresent();

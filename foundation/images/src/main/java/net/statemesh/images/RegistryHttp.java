@@ -72,7 +72,10 @@ final class RegistryHttp implements AutoCloseable {
         return root;
     }
 
-    /** Sends a request. If the registry asks for a token, fetches one and repeats the request once. */
+    /**
+     * Sends a request. If the registry names an acceptable token service, fetches a token and repeats the request once,
+     * unless its body is streamed.
+     */
     HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
         return send(request, inMemory());
     }

@@ -54,7 +54,9 @@ public final class RegistryReplica {
         blobs = repositories.resolveSibling("blobs/sha256");
     }
 
-    /** Returns all links in the order of a push: within a repository, layers precede manifests, and those precede tags. */
+    /**
+     * Returns all links in the order of a push: within a repository, layers precede manifests, and those precede tags.
+     */
     public List<Link> links() throws IOException {
         List<Link> links = new ArrayList<>();
         collect(repositories, links);
@@ -96,8 +98,8 @@ public final class RegistryReplica {
     }
 
     /**
-     * Adds a link with its blob, unless this registry's link is at least as recent. It keeps its time, by which tags
-     * and garbage collection decide. Callers must add links in the order of {@link #links}.
+     * Adds a link with its blob, unless this registry's link is at least as recent. The link keeps its push time, which
+     * decides between tags and delays garbage collection. Callers must add links in the order of {@link #links}.
      */
     public void add(Link link, BlobSource source) throws IOException {
         if (hasAtLeast(link)) {

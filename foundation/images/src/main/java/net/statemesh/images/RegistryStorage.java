@@ -55,9 +55,9 @@ public final class RegistryStorage {
     /**
      * Removes unused images, and then unreferenced blobs. It takes no lock, so calls must not overlap.
      *
-     * @param needed images to keep, in addition to those that a user has tagged
-     * @param released images that are no longer needed; they are removed immediately unless they were pushed again
-     *     since {@code releasedAt}
+     * @param needed images to keep, in addition to those with a tag other than {@code latest} or their short digest
+     * @param released images that need not wait for {@link #UNNAMED} to pass, unless they were pushed again since
+     *     {@code releasedAt}
      */
     public void clear(Names needed, Names released, Instant releasedAt, Instant now)
             throws IOException, InterruptedException {
@@ -124,7 +124,10 @@ public final class RegistryStorage {
         return found;
     }
 
-    /** Does not enter the registry's own folders, such as {@code _uploads}, whose entries vanish while other images are pushed. */
+    /**
+     * Does not enter the registry's own folders, such as {@code _uploads}, whose entries vanish while other images are
+     * pushed.
+     */
     private void collect(Path folder, List<StoredRepository> found) throws IOException {
         List<Path> entries = StoredRepository.list(folder);
         if (entries.stream().anyMatch(entry -> entry.endsWith("_manifests") || entry.endsWith("_layers"))) {

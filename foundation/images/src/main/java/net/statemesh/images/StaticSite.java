@@ -10,7 +10,7 @@ import net.statemesh.api.error.StateMeshException;
 /**
  * Builds an image that serves a folder with {@link WebServer} on port {@value #PORT} as an unprivileged user. catatonit
  * is its init process, so that it stops promptly. Folders serve {@code index.html}, and missing paths serve
- * {@code 404.html} if it exists.
+ * {@code 404.html} if it exists, or {@code index.html} for a single-page site.
  */
 public final class StaticSite {
     public static final int PORT = 8080;

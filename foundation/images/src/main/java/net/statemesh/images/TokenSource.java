@@ -10,7 +10,7 @@ sealed interface TokenSource {
     /** From the zone's token service, with the client's own credentials. */
     record Zone() implements TokenSource {}
 
-    /** From any token service that the registry names. The client has no credentials to leak. */
+    /** From any HTTPS token service that the registry names. The client has no credentials to leak. */
     record Anonymous() implements TokenSource {}
 
     /** From a party that has the zone's credentials. */

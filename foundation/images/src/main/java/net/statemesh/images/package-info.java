@@ -2,10 +2,11 @@
 /**
  * Builds OCI images and pushes them to a registry.
  *
- * <p>There are three ways to get an image: {@link net.statemesh.images.ImageBuilder} packs files without a container runtime, {@link
- * net.statemesh.images.StaticSite} packs a folder of web pages with a web server, and {@link net.statemesh.images.DockerfileBuild} runs
- * buildah. {@link net.statemesh.images.Registry} is the registry client, including token authentication. {@link
- * net.statemesh.images.RegistryStorage} garbage-collects the files of a running registry. Start with {@code Registry}.
+ * <p>There are three ways to get an image: {@link net.statemesh.images.ImageBuilder} packs files without a container
+ * runtime, {@link net.statemesh.images.StaticSite} packs a folder of web pages with a web server, and
+ * {@link net.statemesh.images.DockerfileBuild} runs buildah. {@link net.statemesh.images.Registry} is the registry
+ * client, including token authentication. {@link net.statemesh.images.RegistryStorage} garbage-collects the files of a
+ * running registry. Start with {@code Registry}.
  */
 @NullMarked
 package net.statemesh.images;
