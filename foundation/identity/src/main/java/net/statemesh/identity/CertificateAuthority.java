@@ -31,7 +31,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A root CA that signs end-entity certificates directly (EC P-256, SHA-256, path length 0). It signs any subject and
- * names, so callers must authorize them. Instances are thread-safe.
+ * names, even outside its name constraints, so callers must authorize them. Instances are thread-safe.
  */
 public final class CertificateAuthority {
     /** Certificates are backdated by this much, so that a peer with a slow clock accepts them. */

@@ -18,7 +18,7 @@ import net.statemesh.api.error.StateMeshException;
 /**
  * A certificate chain and its private key, with which a process authenticates.
  *
- * @param chain the leaf first, then intermediates, without the root
+ * @param chain the leaf first, then intermediates, without the root, unless this is the CA's own identity
  * @param key the leaf's private key, which is never printed
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key) {
@@ -33,8 +33,8 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Reads both files and checks that they belong together, which the constructor does not. Expiry and issuer are not
-     * checked.
+     * Reads both files and checks that they belong together, which the constructor does not. The key must be EC. Expiry
+     * and issuer are not checked.
      */
     public static Identity load(Path certificateFile, Path keyFile) {
         Identity identity = new Identity(PemFiles.readCertificates(certificateFile), PemFiles.readKey(keyFile));
@@ -48,7 +48,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         return identity;
     }
 
-    /** Parses a chain and its key in PEM form. Returns empty if they are invalid or do not match. */
+    /** Parses a chain and its EC key in PEM form. Returns empty if they are invalid or do not match. */
     public static Optional<Identity> parse(String chain, String key) {
         try {
             List<X509Certificate> certificates = PemFiles.parseCertificates(chain.getBytes(StandardCharsets.US_ASCII));

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.machine.AtomicFile;
 
-/** Reads and writes PEM (RFC 7468): certificate chains with the leaf first, and private keys as PKCS #8. */
+/** Reads and writes PEM (RFC 7468): certificate chains with the leaf first, and EC private keys as PKCS #8. */
 public final class PemFiles {
     /** Exceeds any real chain, and keeps a wrong path from exhausting memory. */
     static final int MAX_PEM_BYTES = 1 << 20;
@@ -44,7 +44,6 @@ public final class PemFiles {
         }
     }
 
-    /** Reads an EC private key in PKCS #8 form. */
     public static PrivateKey readKey(Path file) {
         try {
             return parseKey(new String(readBounded(file), StandardCharsets.US_ASCII))
@@ -92,7 +91,7 @@ public final class PemFiles {
                 .replace(System.lineSeparator(), "\n");
     }
 
-    /** Returns empty if the text contains no private key. */
+    /** Returns empty if the text contains no PKCS #8 key. */
     static Optional<PrivateKey> parseKey(String pem) throws GeneralSecurityException {
         Matcher block = KEY_BLOCK.matcher(pem);
         return block.find()
