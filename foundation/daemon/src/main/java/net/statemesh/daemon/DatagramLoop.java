@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a protocol on one thread with one UDP socket. A runtime exception only aborts the iteration, unless
- * {@link Protocol#waitMillis} throws it.
+ * Runs a protocol on one thread with one UDP socket. A runtime exception skips the rest of the iteration, but one from
+ * {@link Protocol#waitMillis} stops the loop.
  */
 public final class DatagramLoop implements AutoCloseable {
     /** The protocol's callbacks, which run only on the loop's thread. */
@@ -24,7 +24,7 @@ public final class DatagramLoop implements AutoCloseable {
         /** Handles the unvalidated datagram at the start of the buffer, which is reused afterwards. */
         void received(byte[] buffer, int lengthBytes);
 
-        /** Called at the end of every iteration. */
+        /** Called after an iteration's tasks and datagrams. */
         void tick();
 
         /** Returns the longest wait until the next tick; 0 means no limit. */

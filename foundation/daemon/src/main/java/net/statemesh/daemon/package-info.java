@@ -3,7 +3,8 @@
  * Provides the building blocks of long-running processes.
  *
  * <p>Start with {@link net.statemesh.daemon.Daemon}, a background loop that logs failures and retries with backoff.
- * {@link net.statemesh.daemon.StatusPages} and {@link net.statemesh.daemon.Metrics} serve health checks and Prometheus metrics.
+ * {@link net.statemesh.daemon.StatusPages} and {@link net.statemesh.daemon.Metrics} serve health checks and Prometheus
+ * metrics.
  */
 @NullMarked
 package net.statemesh.daemon;
