@@ -38,7 +38,10 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** How a store is reached: name resolution, TLS, credentials and retries. Subclasses override the network and the retries. */
+/**
+ * How a store is reached: name resolution, TLS, credentials and retries. Subclasses override the network and the
+ * retries.
+ */
 public class S3Connection {
     /** With the pauses below, a request outlasts about 15 seconds of errors, or 3 minutes of throttling. */
     public static final int MAX_ATTEMPTS = 12;
@@ -48,7 +51,6 @@ public class S3Connection {
     private static final Set<Integer> THROTTLED = Set.of(429, 503);
     private static final Set<Integer> TRANSIENT = Set.of(408, 500, 502, 504);
 
-    /** Returns how often a request is sent before it fails. */
     protected int maxAttempts() {
         return MAX_ATTEMPTS;
     }
@@ -82,7 +84,7 @@ public class S3Connection {
                 .forcePathStyle(!access.virtualHosted())
                 .region(Region.of(access.region()))
                 .credentialsProvider(StaticCredentialsProvider.create(credentials))
-                // Many stores support neither feature, and each object carries its own authentication tag.
+                // Many stores support neither feature. Encrypted objects carry an authentication tag.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .overrideConfiguration(limits -> limits.apiCallTimeout(REQUEST_TIMEOUT)

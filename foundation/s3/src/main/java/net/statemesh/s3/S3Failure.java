@@ -86,7 +86,10 @@ public final class S3Failure extends IOException {
         };
     }
 
-    /** Returns the code that Amazon would send. Garage sends AccessDenied for a wrong key too, and says more only in its message. */
+    /**
+     * Returns the code that Amazon would send. Garage sends AccessDenied for a wrong key too, and says more only in its
+     * message.
+     */
     private static String meaningOf(AwsServiceException response) {
         String code = S3Connection.codeOf(response);
         if (code.equals("AccessDenied") && messageOf(response).contains("No such key")) {
@@ -105,7 +108,7 @@ public final class S3Failure extends IOException {
                 .findFirst();
     }
 
-    /** The store chooses this text, so it is never shown. */
+    /** The store chooses this text, so only a region is quoted from it. */
     private static String messageOf(AwsServiceException response) {
         return response.awsErrorDetails() == null
                 ? ""

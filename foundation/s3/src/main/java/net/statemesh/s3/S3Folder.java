@@ -30,8 +30,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /**
- * A folder in a bucket of any S3-compatible store. It is thread-safe, and calls block and retry. Object names are not
- * validated. The message of each IOException is for the bucket's owner.
+ * A folder in a bucket of any S3-compatible store. It is thread-safe, and calls block and retry. Every attempt first
+ * checks the host's addresses with {@link #isAllowed}. Object names are not validated. The message of each IOException
+ * is for the bucket's owner.
  */
 public final class S3Folder implements AutoCloseable {
     /** The groups are the endpoint, the host, the bucket, and the folder with its leading slash. */
@@ -117,7 +118,9 @@ public final class S3Folder implements AutoCloseable {
         }
     }
 
-    /** Returns whether a customer's store may have this address. Link-local and multicast addresses are never allowed. */
+    /**
+     * Returns whether a customer's store may have this address. Link-local and multicast addresses are never allowed.
+     */
     public static boolean isAllowed(InetAddress address, boolean privateEndpoints) {
         return AddressScope.of(address).isAllowed(privateEndpoints);
     }
@@ -127,7 +130,10 @@ public final class S3Folder implements AutoCloseable {
         return get(name, GetObjectRequest.builder(), maxBytes);
     }
 
-    /** Returns a range of an object, or empty if it does not exist. With an ETag, a changed object fails with status 412. */
+    /**
+     * Returns a range of an object, or empty if it does not exist. With an ETag, a changed object fails with status
+     * 412.
+     */
     public Optional<byte[]> get(String name, long offset, int length, @Nullable String etag) throws IOException {
         String range = "bytes=" + offset + "-" + (offset + length - 1);
         return get(name, GetObjectRequest.builder().range(range).ifMatch(etag), length);
