@@ -10,7 +10,7 @@ public enum AddressScope {
     PUBLIC,
     /** This machine, or a private network. */
     PRIVATE,
-    /** Link-local addresses, which include the metadata services of clouds, and multicast addresses. */
+    /** Link-local addresses, which include the metadata services of most clouds, and multicast addresses. */
     FORBIDDEN;
 
     /** IPv4-mapped (RFC 4291) and NAT64 (RFC 6052) addresses end in an IPv4 address. */

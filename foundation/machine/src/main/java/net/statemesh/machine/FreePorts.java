@@ -9,12 +9,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * Finds TCP ports that are free on all addresses, for servers in other processes. The ports lie below Linux's default range of ephemeral
- * ports, so no outgoing connection takes one before the server starts or while it restarts. Another server still can, so a server in this
- * process should bind port 0 instead.
+ * Finds TCP ports that are free on all addresses, for servers in other processes. The ports lie below Linux's default
+ * range of ephemeral ports, so no outgoing connection takes one before the server starts or while it restarts. Another
+ * server still can, so a server in this process should bind port 0 instead.
  */
 public final class FreePorts {
-    /** The ports at which a zone listens on its host are below this range. Kubernetes' node ports and the ephemeral ports are above it. */
+    /**
+     * The ports at which a zone listens on its host are below this range. Kubernetes' node ports and the ephemeral
+     * ports are above it.
+     */
     private static final int FIRST = 22_000;
 
     private static final int END = 30_000;

@@ -15,7 +15,10 @@ public final class OperatingSystem {
         return name().startsWith("Windows");
     }
 
-    /** Whether a file has a Unix owner and mode. On Windows it has neither, and inherits the access control list of its folder. */
+    /**
+     * Whether a file has a Unix owner and mode. On Windows it has neither, and inherits the access control list of its
+     * folder.
+     */
     public static boolean hasModes(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }

@@ -3,8 +3,9 @@
  * Provides the operating system services that all components share.
  *
  * <p>Start with {@link net.statemesh.machine.AtomicFile}, which replaces files safely across a power cut, and
- * {@link net.statemesh.machine.SystemProgram}, which runs an executable with limits on its time and output. {@link net.statemesh.machine.Parts}
- * closes resources in reverse order. The other classes handle addresses, ports, DNS names and file ownership.
+ * {@link net.statemesh.machine.SystemProgram}, which runs an executable with limits on its time and output.
+ * {@link net.statemesh.machine.Parts} closes resources in reverse order. The other classes handle addresses, ports, DNS
+ * names and file ownership.
  */
 @NullMarked
 package net.statemesh.machine;
