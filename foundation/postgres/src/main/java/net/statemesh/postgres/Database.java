@@ -77,7 +77,10 @@ public final class Database implements AutoCloseable {
         });
     }
 
-    /** Checks a database that an administrator has named. It connects only once, so a wrong password is reported immediately. */
+    /**
+     * Checks a database that an administrator has named. It connects only once, so a wrong password is reported
+     * immediately.
+     */
     public static void requireUsable(DatabaseUrl url) {
         try (Connection connection = DriverManager.getConnection(url.jdbc(), url.user(), url.password())) {
             Sql sql = new Sql(connection);

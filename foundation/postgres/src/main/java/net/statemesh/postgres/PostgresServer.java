@@ -22,8 +22,9 @@ import net.statemesh.machine.SystemProgram;
 /**
  * A private server on loopback with one database. Its only login is the database's owner, who is not a superuser.
  *
- * <p>PostgreSQL refuses to run as root, and the user {@code postgres} may be unable to enter the parents of {@code home}. Root therefore starts
- * it in a mount namespace in which the server's folder replaces that user's home folder. Any other user runs it directly.
+ * <p>PostgreSQL refuses to run as root, and the user {@code postgres} may be unable to enter the parents of
+ * {@code home}. Root therefore starts it in a mount namespace in which the server's folder replaces that user's home
+ * folder. Any other user runs it directly.
  *
  * @param database the name of the database and of its owner, in lower-case letters; it enters SQL unchecked
  */

@@ -26,7 +26,10 @@ import net.statemesh.machine.AtomicFile;
  * @param tables the tables to dump, each after those that it refers to
  */
 public record Schema(List<String> migrations, List<String> tables) {
-    /** Migrates to the newest version in one transaction. An empty database is first filled from the dump, if that file exists. */
+    /**
+     * Migrates to the newest version in one transaction. An empty database is first filled from the dump, if that file
+     * exists.
+     */
     public void open(Database database, Path dump) {
         database.write(sql -> {
             sql.update("select pg_advisory_xact_lock(hashtext('statemesh schema'))");
