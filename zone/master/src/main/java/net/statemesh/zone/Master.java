@@ -76,15 +76,14 @@ public final class Master implements AutoCloseable {
     }
 
     /**
-     * Returns whether this master could still lead. A hung thread makes this false, but an unavailable API server does
-     * not.
+     * Returns false if the main thread has exited or the election loop hangs. An unavailable API server or a hung
+     * controller does not affect it.
      */
     public boolean isAlive() {
         LeaderElection running = election;
         return mainThread.isAlive() && (running == null || running.isAlive());
     }
 
-    /** Returns the zone's Prometheus metrics. */
     public MeterBinder figures() {
         return new MasterMetrics(this::leads, () -> view);
     }

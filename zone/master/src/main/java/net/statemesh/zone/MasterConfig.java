@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param health the UDP address for node heartbeats; if null, only Leases show node health
  * @param members the image of the health member pod beside each kubelet; if null, only StateMesh's agents send
  *     heartbeats
- * @param onlyScheduler whether this master also schedules the pods of Kubernetes' default scheduler
+ * @param onlyScheduler whether this master also schedules the pods of Kubernetes' default scheduler, which it
+ *     always does where it runs workloads
  * @param chain reads node elections from the zone's chain; if null, there are none
  * @param images the images of the services that the zone runs for projects
  */

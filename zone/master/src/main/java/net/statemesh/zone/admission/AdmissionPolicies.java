@@ -22,7 +22,10 @@ public final class AdmissionPolicies {
                                 resource.getKind().equals(HasMetadata.getKind(ValidatingAdmissionPolicy.class)));
     }
 
-    /** These match only requests of the master and writes to Applications, so they do not affect the cluster's other users. */
+    /**
+     * These match only requests of the master and writes to Applications and VirtualMachines, so they do not affect the
+     * cluster's other users.
+     */
     public static List<HasMetadata> forExistingCluster() {
         return withCommon(MasterPolicies.pods(true), AuthorPolicies.checking()).toList();
     }

@@ -63,7 +63,10 @@ final class AuthorPolicies {
                         .build());
     }
 
-    /** Lets callers name only themselves. A caller who may impersonate users is exempt, so that a backup tool can restore applications. */
+    /**
+     * Lets callers set the annotations only to their own name. The master is exempt, and so is a caller who may
+     * impersonate users, so that a backup tool can restore applications.
+     */
     static PolicyBuilder checking() {
         return new PolicyBuilder(NAME)
                 .on(ApiGroup.GROUP, List.of("applications"), CREATE, UPDATE)

@@ -12,8 +12,9 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 
 /**
- * Verifies that the API server enforces the policies. It loads them asynchronously, and ignores them if its admission plugin is disabled.
- * It sees them in the order in which they were written, so a dry run that the last one denies shows that it has all of them.
+ * Verifies that the API server enforces the policies. It loads them asynchronously, and ignores them if its admission
+ * plugin is disabled. It sees them in the order in which they were written, so a dry run that the last one denies shows
+ * that it has all of them.
  */
 public final class Enforcement {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -29,7 +30,9 @@ public final class Enforcement {
 
     private Enforcement() {}
 
-    /** Waits until the probe is denied, and throws a KubernetesClientException with the last response if it never is. */
+    /**
+     * Waits until the probe is denied, and throws a KubernetesClientException with the last response if it never is.
+     */
     public static void await(KubernetesClient administrator) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         for (String response = probe(administrator);

@@ -11,7 +11,10 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
-/** Confines the master to projects. RBAC cannot do that, because projects are namespaces that the master itself creates. */
+/**
+ * Confines the master's writes of the kinds below to projects and the zone's own namespaces. RBAC cannot do that,
+ * because projects are namespaces that the master itself creates.
+ */
 final class MasterPolicies {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String IN_SYSTEM = "request.namespace == '" + SystemNames.NAMESPACE + "'";
@@ -79,7 +82,9 @@ final class MasterPolicies {
                 .require("variables.isUsage || " + IN_SYSTEM + " || " + IN_PROJECT, NO_PROJECT);
     }
 
-    /** The master may bind the owner's role, which includes exec and tokens. It must not get those outside of projects. */
+    /**
+     * The master may bind the owner's role, which includes exec and tokens. It must not get those outside of projects.
+     */
     static PolicyBuilder credentials() {
         return ofMaster("credentials")
                 .on("", List.of("secrets"), CREATE)

@@ -24,7 +24,9 @@ final class NodePolicies {
 
     private NodePolicies() {}
 
-    /** A certificate that outlives its Node must not bring it back, and a mirror pod could carry any project's labels. */
+    /**
+     * A certificate that outlives its Node must not bring it back, and a mirror pod could carry any project's labels.
+     */
     static PolicyBuilder creation() {
         return ofNodes("creation")
                 .on("", List.of("nodes"), CREATE, DELETE)

@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmiss
 import java.util.List;
 import net.statemesh.api.Labels;
 
-/** Builds a ValidatingAdmissionPolicy and its binding. The policy denies a request if an expression is false or fails. */
+/**
+ * Builds a ValidatingAdmissionPolicy and its binding. The policy denies a request if an expression is false or fails.
+ */
 final class PolicyBuilder {
     static final String CREATE = "CREATE";
     static final String UPDATE = "UPDATE";

@@ -18,8 +18,9 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.crd.Definitions;
 
 /**
- * Rejects unknown fields in entrypoints, because a misspelled rule would remove a guard. Kubernetes prunes unknown fields before admission,
- * so the installed schema preserves them, and a policy that is generated from the same schema rejects them.
+ * Rejects unknown fields in entrypoints, because a misspelled rule would remove a guard. Kubernetes prunes unknown
+ * fields before admission, so the installed schema preserves them, and a policy that is generated from the same schema
+ * rejects them.
  */
 public final class StrictEntrypoints {
     static final String POLICY = "statemesh-entrypoints";

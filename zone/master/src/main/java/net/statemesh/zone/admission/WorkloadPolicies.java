@@ -13,7 +13,10 @@ import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.PodAnnotations;
 
-/** Restricts what the Pod Security level {@code baseline} leaves open to a project's owner. Owners write templates, and never pods. */
+/**
+ * Restricts what the Pod Security level {@code baseline} leaves open to a project's owner. Owners write templates, and
+ * never pods.
+ */
 final class WorkloadPolicies {
     /** Each authorization check uses a third of an expression's cost limit, so each image gets its own expression. */
     private static final int MAX_SHARED_IMAGES = 8;
@@ -81,7 +84,10 @@ final class WorkloadPolicies {
         return "dyn(%1$s.spec).?jobTemplate.orValue(dyn(%1$s)).spec.template".formatted(object);
     }
 
-    /** An external IP would capture other pods' traffic to that address. The project {@code default} contains the API server's Service. */
+    /**
+     * An external IP would capture other pods' traffic to that address. The project {@code default} contains the API
+     * server's Service.
+     */
     static PolicyBuilder services() {
         return new PolicyBuilder("statemesh-services")
                 .on("", List.of("services"), CREATE, UPDATE, DELETE)
@@ -96,7 +102,10 @@ final class WorkloadPolicies {
                         "the Service default/kubernetes belongs to the API server");
     }
 
-    /** A kubelet starts a cached image without asking the registry, so the permission is checked when the pod is created. */
+    /**
+     * A kubelet starts a cached image without asking the registry, so the permission is checked when the pod is
+     * created.
+     */
     static PolicyBuilder images(String registry) {
         PolicyBuilder policy = new PolicyBuilder("statemesh-images")
                 .on("", List.of("pods"), CREATE)

@@ -55,17 +55,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reconciles each Application's releases, pods, scheduled runs and status with its spec.
  *
- * <p>A reconciliation first assigns a missing ID or UDP ports, each in a status write of its own that triggers the next
- * reconciliation. It then builds an {@link Observation}, gets a {@link Plan} from the pure {@link ApplicationPlanner},
- * and applies it in order: releases, volumes and files, pods, runs, status. A rollback restores the spec and ends
- * the pass. Pod creation can be deferred by {@link Replacements}, or by {@link Refusals} after the API server has
- * rejected a pod.
+ * <p>A reconciliation first assigns a missing ID, UDP ports or the replicas that the spend limit admits, each in a
+ * status write of its own that triggers the next reconciliation. It then builds an {@link Observation}, gets a
+ * {@link Plan} from the pure {@link ApplicationPlanner}, and applies it in order: releases, volumes and files, pods,
+ * runs, status. A rollback restores the spec and ends the pass. Pod creation can be deferred by {@link Replacements},
+ * or by {@link Refusals} after the API server has rejected a pod.
  *
- * <p>The cache lags behind the API server, so the controller overlays its own recent writes on it. Updates and
+ * <p>The cache lags behind the API server, so the controller overlays its own recent writes on it. Updates and pod
  * deletions carry a resource version, and a conflict requeues the application.
  *
  * <p>Four workers share a queue that gives each application to one worker at a time. Applications with a custom host or
- * a UDP port are also serialized by one lock, so that neither is granted twice.
+ * a UDP port are also serialized by one lock, so that two of them cannot both find a host or port free.
  */
 public final class ApplicationController implements AutoCloseable {
     private static final int WORKERS = 4;
@@ -218,7 +218,6 @@ public final class ApplicationController implements AutoCloseable {
             planAndApply(key, application, status, status.id());
             return;
         }
-        // Two applications that ask for the same host or port must not both find it free.
         hostGrants.lock();
         try {
             if (!usesPorts || ensureUdpPorts(key, application, status)) {

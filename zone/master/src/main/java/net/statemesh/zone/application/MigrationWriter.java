@@ -48,7 +48,10 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
                 });
     }
 
-    /** An earlier attempt may have created it. The API server denies the request until its cache has the new role binding. */
+    /**
+     * An earlier attempt may have created it. The API server denies the request until its cache has the new role
+     * binding.
+     */
     private void create(Secret secret) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -66,7 +69,10 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
         }
     }
 
-    /** Both runners trust only this certificate. It is deleted with the source pod, so no node keeps a key for later migrations. */
+    /**
+     * Both runners trust only this certificate. It is deleted with the source pod, so no node keeps a key for later
+     * migrations.
+     */
     private Secret secret(Pod source) {
         Identity identity = CertificateAuthority.create(NAME, List.of(), VALIDITY, clock, new SecureRandom())
                 .issue(new Subject(NAME), AlternativeNames.NONE, Usage.CLIENT_AND_SERVER, VALIDITY);

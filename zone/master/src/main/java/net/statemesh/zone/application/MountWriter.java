@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an application's PersistentVolumeClaims and file ConfigMap when they change and before a replica is created.
+ * It deletes no claim, and skips an invalid application.
  */
 final class MountWriter {
     /** A WaitForFirstConsumer storage class provisions the volume on this node. */

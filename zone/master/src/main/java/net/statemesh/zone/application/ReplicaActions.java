@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Creates, drains and deletes pods according to a plan, and records an Event for each. */
 public final class ReplicaActions {
-    /** The status codes after which the same request will not succeed. */
+    /** The status codes of a rejection, which an immediate retry would only repeat. */
     public static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
     /** The reasons for intended deletions, whose Events are not warnings. */
@@ -46,7 +46,10 @@ public final class ReplicaActions {
         this.migrations = new MigrationWriter(client, clock);
     }
 
-    /** Applies the actions until the API server rejects a pod. Returns its message, or an empty string on success. */
+    /**
+     * Applies the actions until the API server rejects a new pod. Returns its message, or an empty string on success.
+     * Other failures throw.
+     */
     String perform(Application application, List<Action> actions, PodView pods) {
         for (Action action : actions) {
             switch (action) {

@@ -13,7 +13,10 @@ import net.statemesh.zone.plan.application.MountBlueprint;
 public final class VolumeTopology {
     private VolumeTopology() {}
 
-    /** Prefers the nodes with replicas of a StateMesh volume, and requires the node affinity of any other volume. Changes the pod. */
+    /**
+     * Prefers the nodes with replicas of a StateMesh volume, and requires the node affinity of any other volume.
+     * Changes the pod.
+     */
     public static void steer(KubernetesClient client, Pod pod, PersistentVolumeClaim claim) {
         String copiesOn = claim.getMetadata().getAnnotations().get(VolumeNames.COPIES_ON);
         if (copiesOn != null) {

@@ -43,8 +43,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates every application with {@code spec.autoscaling} once a second, and immediately when a sleeping one gets a
- * request. It only writes the replica count into the status; the application controller creates and deletes the pods.
+ * Evaluates every accepted application that is not stopped and has {@code spec.autoscaling} once a second, and
+ * immediately when a sleeping one gets a request. It only writes the replica count into the status; the application
+ * controller creates and deletes the pods.
  */
 public final class AutoscaleController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoscaleController.class);

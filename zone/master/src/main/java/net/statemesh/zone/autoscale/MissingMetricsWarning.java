@@ -4,7 +4,7 @@ package net.statemesh.zone.autoscale;
 import java.util.Optional;
 import net.statemesh.zone.plan.autoscale.Scaler;
 
-/** Warns once when an application's metrics have been missing for too long. */
+/** Warns once per gap when an application's metrics have been missing for too long. */
 final class MissingMetricsWarning {
     /** Longer than a replica's warm-up and the wait for a terminated router. */
     static final long PATIENCE_MILLIS = 90_000;

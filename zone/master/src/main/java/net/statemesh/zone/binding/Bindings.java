@@ -87,7 +87,7 @@ public final class Bindings {
         }
     }
 
-    /** Preempts a pod. Returns false if it was already deleted. */
+    /** Deletes a preempted pod, regardless of disruption budgets. Returns false if it was already deleted. */
     boolean evict(Pod victim, PodRequest forPod, String node) {
         String message = "preempted on " + node + " to make room for " + forPod.key() + ", whose priority is higher";
         boolean told = writer.write(victim, pod -> pod.getMetadata().getDeletionTimestamp() == null, pod -> {

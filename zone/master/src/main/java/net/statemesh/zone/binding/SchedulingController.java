@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the scheduler {@value net.statemesh.api.SystemNames#SCHEDULER}, and acts as Kubernetes' default scheduler if
- * there is no other.
+ * Runs the scheduler {@value net.statemesh.api.SystemNames#SCHEDULER}, and, if {@code alone} is set, acts as
+ * Kubernetes' default scheduler.
  *
  * <p>Watch handlers feed nodes, pods and applications into the pure {@link SchedulingCore}. One virtual thread takes
  * steps from the core, and sleeps until the next change or backoff expiry if there is none. One lock guards the core,
@@ -94,7 +94,9 @@ public final class SchedulingController implements AutoCloseable {
         this.loop = Thread.ofVirtual().name("scheduler").start(this::run);
     }
 
-    /** Follows the zone settings. Until they are known, nodes without network policy enforcement serve one project each. */
+    /**
+     * Follows the zone settings. Until they are known, nodes without network policy enforcement serve one project each.
+     */
     public void follow(SettingsView settings) {
         Runnable update = () -> locked(() -> {
             allowUnisolated = settings.get().allowUnisolated();
@@ -211,7 +213,7 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.removePod(uid, ObjectKey.of(pod).toString(), nowMillis()));
     }
 
-    /** Sets the same minimum as a rolling update: one less than the desired replicas, but at least one. */
+    /** Sets what preemption should leave: one less than the admitted replicas, but at least one. */
     private void applicationChanged(Application application) {
         int wanted = application.getSpec() == null ? 0 : application.admittedReplicas();
         int floor = wanted == 0 ? 0 : Math.max(1, wanted - 1);

@@ -109,7 +109,9 @@ public final class BucketController implements AutoCloseable {
         parts.keep(Workers.start("bucket", WORKERS, queue, this::work));
     }
 
-    /** The controller's own status writes cause no pass. Otherwise a bucket in use would be reconciled without a pause. */
+    /**
+     * The controller's own status writes cause no pass. Otherwise a bucket in use would be reconciled without a pause.
+     */
     private void bucketChanged(@Nullable Bucket before, Bucket bucket) {
         if (before == null
                 || !before.getMetadata().getUid().equals(bucket.getMetadata().getUid())

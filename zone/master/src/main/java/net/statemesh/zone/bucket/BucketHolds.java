@@ -17,8 +17,9 @@ import net.statemesh.api.dependents.Dependents;
 import net.statemesh.zone.plan.bucket.Obstacle;
 
 /**
- * Postpones the deletion of a project's buckets, and changes of their keys, while those would break dependents. The
- * backends get each Bucket as it has to be served, and so need not know about this. Not thread-safe.
+ * Postpones the deletion of a project's buckets, and changes of their keys, while those would break dependents. Key
+ * changes wait only in buckets that hold a file system, and a leaked key can be exempt. The backends get each Bucket as
+ * it has to be served, and so need not know about this. Not thread-safe.
  */
 final class BucketHolds {
     /** Differs from the spec's nonce, so that the deletion of a key's Secret remains a pending rotation. */

@@ -16,14 +16,14 @@ import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.IssuedKey;
 import net.statemesh.zone.plan.bucket.Obstacle;
 
-/** Writes the status and the finalizer of buckets. Every write fails if the Bucket has changed since it was read. */
+/** Writes the status and the finalizer of buckets. A write to a Bucket fails if it has changed since it was read. */
 record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds holds) {
     /** Adds the finalizer, and records the backend. */
     Bucket admit(Bucket bucket, BucketStatus.Backend backend) {
         return write(hold(bucket), BucketStatuses.assigned(bucket, backend));
     }
 
-    /** Adds the finalizer if a client has replaced the list. */
+    /** Adds the finalizer if it is missing. A client may have removed it. */
     Bucket hold(Bucket bucket) {
         return ExactFinalizers.add(client, bucket, Bucket.FINALIZER);
     }
@@ -69,7 +69,10 @@ record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds h
         return issued;
     }
 
-    /** Call this before erasing objects. The write proves that this master leads, and that it has seen the latest Bucket. */
+    /**
+     * Call this before erasing objects. The write proves that this master leads, and that it has seen the latest
+     * Bucket.
+     */
     Bucket confirmErasure(Bucket bucket, Obstacle progress) {
         Bucket written = write(bucket, BucketStatuses.blocked(bucket, progress));
         if (!progress.reason().equals(bucket.state().reason())) {

@@ -60,7 +60,9 @@ record ExternalBuckets(BucketWriter writer) {
         return isSettled;
     }
 
-    /** Revokes the keys of a deleted project's bucket. Objects stay for the administrator, unless the bucket has none. */
+    /**
+     * Revokes the keys of a deleted project's bucket. Objects stay for the administrator, unless the bucket has none.
+     */
     void abandon(Bucket bucket) {
         attempt(bucket, cluster -> {
             String name = ExternalPolicies.bucketName(bucket);

@@ -32,7 +32,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
-/** An existing S3 cluster, through the S3 and IAM APIs. Every method can be repeated, and throws the SDK's exceptions. */
+/**
+ * An existing S3 cluster, through the S3 and IAM APIs. Every method can be repeated, and throws the SDK's exceptions.
+ */
 final class ExternalCluster implements AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
     private static final String POLICY = "statemesh-bucket";
@@ -128,7 +130,9 @@ final class ExternalCluster implements AutoCloseable {
         s3.deleteBucket(request -> request.bucket(bucket));
     }
 
-    /** Gives a user exactly one policy and one access key. It keeps {@code current} if that is one of the user's keys. */
+    /**
+     * Gives a user exactly one policy and one access key. It keeps {@code current} if that is one of the user's keys.
+     */
     Credentials authorize(String user, String policy, Optional<Credentials> current) {
         if (!unless(404, () -> iam.getUser(request -> request.userName(user)))) {
             iam.createUser(request -> request.userName(user));

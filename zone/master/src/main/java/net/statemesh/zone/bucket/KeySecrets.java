@@ -25,7 +25,10 @@ import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.IssuedKey;
 import net.statemesh.zone.plan.files.MountSecret;
 
-/** The Secrets of a project's access keys, as they were when this was created. They are the only record of the credentials. */
+/**
+ * The Secrets of a project's access keys, as they were when this was created. If one is deleted, the master can recover
+ * its credentials only from a file system's copy.
+ */
 final class KeySecrets {
     private static final String NONCE = ApiGroup.GROUP + "/nonce";
 

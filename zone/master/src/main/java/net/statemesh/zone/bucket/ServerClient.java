@@ -19,7 +19,10 @@ import net.statemesh.zone.plan.bucket.ServerDeclaration;
 import net.statemesh.zone.plan.bucket.ServerReport;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the admin API of object servers. Responses are limited in size and time, because a project's owner controls the pod. */
+/**
+ * Calls the admin API of object servers. Responses are limited in size and time, because a project's owner controls the
+ * pod.
+ */
 final class ServerClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);

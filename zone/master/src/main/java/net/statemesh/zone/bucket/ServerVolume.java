@@ -83,7 +83,10 @@ final class ServerVolume {
         }
     }
 
-    /** Requests more space if the server needs it. Returns a notice while writes wait for space that the volume does not have. */
+    /**
+     * Requests more space if the server needs it. Returns a notice while writes wait for space that the volume does not
+     * have.
+     */
     Optional<Obstacle> grow(ServerReport report, long limitBytes) {
         PersistentVolumeClaim current = claim;
         if (current == null || current.getStatus() == null || !VolumeGrowth.isShort(report)) {

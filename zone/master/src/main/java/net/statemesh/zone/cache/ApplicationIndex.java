@@ -57,7 +57,10 @@ public final class ApplicationIndex {
         return !read(BY_ID, id).isEmpty();
     }
 
-    /** Includes every application that holds or requests the host, or whose generated name {@code NAME-ID.SUFFIX} it is. It may list one twice. */
+    /**
+     * Includes every application that holds or requests the host, or whose generated name {@code NAME-ID.SUFFIX} it is.
+     * It may list one twice.
+     */
     public List<Application> claiming(String host) {
         return Stream.concat(read(BY_HOST, host).stream(), read(BY_ID, idIn(host)).stream())
                 .toList();

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 
 /**
- * Overlays the cached pods with the master's writes that the watch has not shown yet. Otherwise a controller that
- * reconciles again too early would create a pod twice. Thread-safe.
+ * Overlays the cached pods with the application controller's writes that the watch has not shown yet. Otherwise it
+ * could create a pod twice. Other controllers' writes are not tracked. Thread-safe.
  */
 public final class PodView {
     /** Unobserved writes expire, because a pod can be created and deleted while the watch is disconnected. */
@@ -44,7 +44,6 @@ public final class PodView {
         cache.pods().addEventHandler(new Forgetting());
     }
 
-    /** Records that the pod was created. */
     public void created(Pod pod) {
         String uid = pod.getMetadata().getUid();
         created.put(uid, new Write(pod, clock.instant()));
@@ -54,7 +53,6 @@ public final class PodView {
         }
     }
 
-    /** Records that the pod was marked as draining. */
     public void draining(Pod marked) {
         draining.put(marked.getMetadata().getUid(), new Write(marked, clock.instant()));
     }

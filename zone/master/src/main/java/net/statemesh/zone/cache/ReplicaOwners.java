@@ -14,8 +14,8 @@ public enum ReplicaOwners {
     APPLICATIONS_AND_WORKLOADS;
 
     /**
-     * Returns the key of the pod's application or its {@link WorkloadKey#asOwner}, or empty if the master does not
-     * replace the pod.
+     * Returns the key of the pod's application or its {@link WorkloadKey#asOwner}, or empty for other owners. The pod
+     * of an application's run also gets the application's key, although it is never replaced.
      */
     public Optional<ObjectKey> of(Pod pod) {
         String application = Metadata.labels(pod).get(Labels.APPLICATION);

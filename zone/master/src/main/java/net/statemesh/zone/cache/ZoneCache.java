@@ -42,7 +42,10 @@ import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The informers that the controllers and the scheduler share. They retry failed watches and never resync. */
+/**
+ * The informers that the controllers and the scheduler share. Several select only some objects of their kind. They
+ * retry failed watches and never resync.
+ */
 public final class ZoneCache implements AutoCloseable {
     /** Index of pods by {@code namespace/application}. */
     private static final String BY_APPLICATION = "application";

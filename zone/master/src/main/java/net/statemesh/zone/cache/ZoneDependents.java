@@ -18,7 +18,7 @@ public record ZoneDependents(KubernetesClient client, ZoneCache cache, String pr
     /** How often a deletion or a key change that waits for dependents looks again. Some of them are not watched. */
     public static final Duration POLL = Duration.ofSeconds(4);
 
-    /** False for a project that is being deleted, in which nothing may wait for dependents. */
+    /** False if the project or its namespace is missing or being deleted. Then nothing may wait for dependents. */
     public boolean isProjectActive() {
         return Stream.of(
                         cache.projects().getIndexer().getByKey(project),

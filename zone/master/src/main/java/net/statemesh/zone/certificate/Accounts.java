@@ -59,7 +59,10 @@ final class Accounts {
         this.client = client;
     }
 
-    /** Creates the account if necessary. By configuring a CA's URL, the administrator has agreed to its terms of service. */
+    /**
+     * Creates the account if necessary. By configuring a CA's URL, the administrator has agreed to its terms of
+     * service.
+     */
     Login login(String directory, EdgeSettings edge) throws AcmeException, IOException {
         HttpClient http = http(edge.acmeRoots());
         Session session = new Session(URI.create(directory), new GenericAcmeProvider() {
@@ -96,7 +99,10 @@ final class Accounts {
         }
     }
 
-    /** External account binding (RFC 8555, 7.3.4). Some CAs accept a binding without requiring one, so a configured one is always sent. */
+    /**
+     * External account binding (RFC 8555, 7.3.4). Some CAs accept a binding without requiring one, so a configured one
+     * is always sent.
+     */
     private AccountBuilder bound(Session session) throws AcmeException {
         String host = session.getServerUri().getHost();
         String entry = CertificateSecrets.text(bindings(), host).strip();

@@ -11,8 +11,8 @@ import net.statemesh.zone.cache.SettingsView;
 import net.statemesh.zone.cache.ZoneCache;
 
 /**
- * The hosts of object servers that need a wildcard certificate from a public CA. Most S3 clients put the bucket's name before the host,
- * and the zone's own wildcard does not cover that second label.
+ * The hosts of object servers that need a wildcard certificate from a public CA. Most S3 clients put the bucket's name
+ * before the host, and the zone's own wildcard does not cover that second label.
  */
 record BucketHosts(ZoneCache cache, SettingsView zone) {
     Stream<String> all() {

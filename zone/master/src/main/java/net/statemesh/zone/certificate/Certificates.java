@@ -129,7 +129,10 @@ final class Certificates {
         }
     }
 
-    /** A certificate from a CA that was removed from the settings is replaced at once, for example when a zone leaves a staging CA. */
+    /**
+     * A certificate from a CA that was removed from the settings is replaced at once, for example when a zone leaves a
+     * staging CA.
+     */
     private static boolean isFromListedAuthority(KeptCertificate kept, ZoneSettings zone) {
         return kept.certificate().isPresent() && zone.edge().acme().contains(kept.get(KeptCertificate.ISSUER));
     }
@@ -149,7 +152,7 @@ final class Certificates {
         return !clock.instant().isBefore(kept.time(key));
     }
 
-    /** A CA moves the renewal window forward when it is about to revoke a certificate (RFC 9773). */
+    /** A CA moves the renewal window earlier when it is about to revoke a certificate (RFC 9773). */
     private void askForWindow(KeptCertificate kept, ZoneSettings zone) {
         X509Certificate certificate = kept.certificate().orElseThrow();
         Instant renewAt = kept.time(KeptCertificate.RENEW_AT);

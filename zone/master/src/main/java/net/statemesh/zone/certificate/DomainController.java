@@ -32,8 +32,9 @@ import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
 
 /**
- * Schedules the verification of custom domains and the renewal of their certificates and of the zone's wildcard. The unit of work is a domain name
- * with all projects' claims to it, so that one DNS result decides between them and only one worker writes the name's Secret.
+ * Schedules the verification of custom domains and the renewal of their certificates and of the wildcards of the zone,
+ * its region and object servers. The workers' unit of work is a domain name with all projects' claims to it, so that
+ * one DNS result decides between them and only one worker writes the name's Secret.
  */
 public final class DomainController implements AutoCloseable {
     private static final int WORKERS = 8;

@@ -29,14 +29,20 @@ import net.statemesh.zone.plan.certificate.DomainCheck;
 import net.statemesh.zone.plan.certificate.DomainClaim;
 import org.jspecify.annotations.Nullable;
 
-/** Checks all claims to one domain name against DNS, writes their status, and obtains a certificate for the claim that DNS proves. */
+/**
+ * Checks all claims to one domain name against DNS, writes their status, and obtains a certificate for the claim that
+ * DNS proves, unless it uses TLS passthrough or the zone has no ACME CA.
+ */
 record DomainVerifier(
         KubernetesClient client,
         ZoneCache cache,
         Certificates certificates,
         Predicate<CustomDomain> exceedsLimit,
         InstantSource clock) {
-    /** A waiting domain is checked again after this fraction of its age, which is often while its owner is setting it up. */
+    /**
+     * A waiting domain is checked again after this fraction of its age, which is often while its owner is setting it
+     * up.
+     */
     private static final int PART_OF_AGE = 10;
 
     /** A claim that only DNS can still reject. */
@@ -50,7 +56,8 @@ record DomainVerifier(
      * What DNS says about a proven claim.
      *
      * @param advice shown if the domain has no public certificate or its order fails
-     * @param request changes when the owner does something that may make a failed order succeed; empty if that is unknown
+     * @param request changes when the owner does something that may make a failed order succeed; empty if that is
+     *     unknown
      */
     private record Proof(List<String> missing, boolean allowsOrder, Optional<String> advice, String request) {}
 

@@ -18,7 +18,10 @@ import net.statemesh.identity.Identity;
 import net.statemesh.zone.plan.certificate.OrderSchedule;
 import org.jspecify.annotations.Nullable;
 
-/** A domain's Secret: its certificate, and the state that the next master needs to resume an order. Each change is written immediately. */
+/**
+ * A domain's Secret: its certificate, and the state that the next master needs to resume an order. Each change is
+ * written immediately.
+ */
 final class KeptCertificate {
     /** The directory URL of the issuing CA. */
     static final String ISSUER = "issuer";

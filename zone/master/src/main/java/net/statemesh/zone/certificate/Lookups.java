@@ -32,7 +32,9 @@ import org.xbill.DNS.Type;
 record Lookups(Resolver resolver) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(20);
-    /** The name servers of the other zones learn a regional challenge through their gateways, which poll twice a second. */
+    /**
+     * The name servers of the other zones learn a regional challenge through their gateways, which poll twice a second.
+     */
     private static final Duration REGIONAL_PROPAGATION = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);

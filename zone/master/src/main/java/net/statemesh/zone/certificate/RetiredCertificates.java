@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import net.statemesh.api.domain.CertificateSecrets;
 
 /**
- * Retains the certificate and the order schedule of a removed domain, so that adding the domain again neither uses up the CA's limit on duplicate
- * certificates nor escapes a backoff. The data moves to a Secret with another name and other keys, so routers stop using it at once.
+ * Retains the certificate and the order schedule of a removed domain, so that adding the domain again neither uses up
+ * the CA's limit on duplicate certificates nor escapes a backoff. The data moves to a Secret with another name and
+ * other keys, so routers stop using it at once.
  */
 record RetiredCertificates(KubernetesClient client, InstantSource clock) {
     /** The period over which Let's Encrypt counts duplicate certificates. */

@@ -17,7 +17,7 @@ import net.statemesh.api.SystemNames;
 
 /**
  * Writes Events in the background. Different objects use parallel writers, because each write waits for the API
- * server's disk. Recording never blocks: during a long outage, queued Events are dropped and logged.
+ * server's disk. Recording never blocks: a full queue drops and logs an older Event.
  */
 public final class EventRecorder implements AutoCloseable {
     public static final String NORMAL = "Normal";

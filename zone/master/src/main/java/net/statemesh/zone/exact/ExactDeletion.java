@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
  * Deletes objects with preconditions. A late request, for example from a former leader, must not delete another object
- * with the same name or one that has changed.
+ * with the same name. All methods except {@link #delete} also require an unchanged resource version.
  */
 public final class ExactDeletion {
     private static final long AT_ONCE = 0;

@@ -56,10 +56,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains the Secrets, the Bucket, the Application and the status of each FileSystem, one planned write per pass. A
- * deleted FileSystem keeps serving while workloads use it, unless its project is deleted.
+ * deleted FileSystem that was ever ready keeps serving while workloads use it, unless its project is deleted.
  */
 public final class FileSystemController implements AutoCloseable {
-    /** The master cannot watch the Secrets of all projects, so it reads those of a file system again after this time. */
+    /**
+     * The master cannot watch the Secrets of all projects, so it reads those of a file system again after this time.
+     */
     private static final Duration SECRET_INTERVAL = Duration.ofSeconds(30);
 
     private static final int PASSPHRASE_BYTES = 24;
@@ -274,7 +276,7 @@ public final class FileSystemController implements AutoCloseable {
         return secret.build();
     }
 
-    /** For the passphrase and the Bucket, which must outlive the resource. */
+    /** Sets no owner, for the passphrase and the Bucket, which must outlive the resource. */
     private static ObjectMeta metadata(FileSystem fileSystem, String name) {
         return new ObjectMetaBuilder()
                 .withNamespace(fileSystem.getMetadata().getNamespace())

@@ -103,12 +103,15 @@ public final class HealthController implements AutoCloseable {
         LOG.info("health protocol at {} master={}", loop.address(), start.master());
     }
 
-    /** Returns whether the protocol has a verdict on this node, which then takes precedence over its Lease. */
+    /** Returns whether the protocol has a verdict on this node, which then usually takes precedence over its Lease. */
     public boolean covers(String node) {
         return loop.isRunning() && covered.contains(node);
     }
 
-    /** Returns whether the node has certainly released its exclusive resources and has not returned since. */
+    /**
+     * Returns whether this leader has established that the node released its exclusive resources, and it has not
+     * returned since.
+     */
     public boolean isFenced(String node) {
         return fenced.contains(node);
     }

@@ -20,7 +20,7 @@ import net.statemesh.health.protocol.Timing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the failure detector {@link ZoneHealth} to its UDP socket. Only the loop's thread uses it, and
+ * Connects the failure detector {@link ZoneHealth} to its UDP socket. Only the loop's thread uses the detector, and
  * {@code loop.ask} queues work for that thread. All outputs except messages go to a consumer that must not block.
  */
 final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {

@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the zone's Events, except routine ones, into the longer-lived History of each application, workload, node or
- * project. A new leader replays every existing Event, so none is lost in a failover. Copying is idempotent.
+ * project. A pod's Events go to its owner, and those of other kinds are not kept. A new leader replays every existing
+ * Event, so none is lost in a failover. Copying is idempotent.
  */
 public final class HistoryController implements AutoCloseable {
     /** The delay for batching Events. */

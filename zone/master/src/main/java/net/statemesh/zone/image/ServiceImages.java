@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.image;
 
-/** Provides the images of the zone's own services, such as the object server. An image is prepared when it is first needed. */
+/**
+ * Provides the images of the zone's own services, such as the object server. An image is prepared when it is first
+ * needed.
+ */
 @FunctionalInterface
 public interface ServiceImages {
     /** The name of the object server's image. */
@@ -22,7 +25,6 @@ public interface ServiceImages {
         return (name, whenSettled) -> name.equals(OBJECTS) ? new Ready(productImage) : NONE.find(name, whenSettled);
     }
 
-    /** The state of one image. */
     sealed interface State {}
 
     /** Every project can pull the image by this name. */
@@ -30,6 +32,6 @@ public interface ServiceImages {
 
     record Preparing() implements State {}
 
-    /** A later call starts another attempt. */
+    /** A later call may start another attempt. */
     record Failed(String message) implements State {}
 }

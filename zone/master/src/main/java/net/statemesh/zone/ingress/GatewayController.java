@@ -111,7 +111,10 @@ public final class GatewayController implements AutoCloseable {
         addRoutesIn(ingress.getMetadata().getNamespace());
     }
 
-    /** An application must carry closed paths as soon as it has a route's host, and again after a client has removed them. */
+    /**
+     * An application must carry closed paths as soon as it has a route's host, and again after a client has removed
+     * them.
+     */
     private void applicationChanged(@Nullable Application before, Application after) {
         addRoutesClosedIn(after);
         if (before == null

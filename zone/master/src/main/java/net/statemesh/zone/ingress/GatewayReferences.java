@@ -19,7 +19,10 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.gateway.References;
 
-/** Looks up what routes refer to. CA bundles are polled, so that the master does not need to watch every ConfigMap of the cluster. */
+/**
+ * Looks up what routes refer to. CA bundles are polled, so that the master does not need to watch every ConfigMap of
+ * the cluster.
+ */
 final class GatewayReferences implements References {
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -34,7 +37,9 @@ final class GatewayReferences implements References {
         this.zone = zone;
     }
 
-    /** Forgets the bundles that nothing refers to, reads the others again, and calls back for each one that has changed. */
+    /**
+     * Forgets the bundles that nothing refers to, reads the others again, and calls back for each one that has changed.
+     */
     void refresh(Runnable changed) {
         if (bundles.isEmpty()) {
             return;

@@ -79,7 +79,7 @@ public final class IngressController implements AutoCloseable {
         cache.applications()
                 .addEventHandler(ChangeHandler.of(each -> changed(each, hosts(each)), gone -> changed(gone, Set.of())));
         cache.domains().addEventHandler(ChangeHandler.of(this::changed, this::changed));
-        // A single worker serializes the grants.
+        // A single worker serializes the grants among Ingresses.
         worker = Workers.start("ingress", 1, queue, this::reconcile);
     }
 

@@ -85,7 +85,10 @@ final class RouteIngresses {
                 .create();
     }
 
-    /** Closes the restricted paths of a refused Ingress in its previous version and in every Ingress and application on its hosts. */
+    /**
+     * Closes the restricted paths of a refused Ingress in its previous version and in every Ingress and application on
+     * its hosts.
+     */
     void closePaths(Ingress refused, ZoneSettings zone) {
         ClosedPaths paths = new ClosedPaths(kind, route);
         List<String> hosts = refused.getSpec().getRules().stream()

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Repeats a write that a starting leader cannot do without while the renewal of its Lease is late. A start that fails reads the whole zone again,
- * which in a large zone is the very load that delays the next renewal.
+ * Retries a starting leader's essential write while its Lease renewal is late. A failed start would read the whole zone
+ * again, and in a large zone that load delays the next renewal.
  */
 public final class LateRenewal {
     static final int MAX_ATTEMPTS = 60;

@@ -73,7 +73,10 @@ public final class Leadership {
         }
     }
 
-    /** Creates a client that sends only reads while {@link #mayAct} is false. The caller closes it. */
+    /**
+     * Creates a client that sends only reads while {@link #mayAct} is false. A write that was already sent can still
+     * arrive later. The caller closes it.
+     */
     public KubernetesClient guarded(Config config) {
         return new KubernetesClientBuilder()
                 .withConfig(config)

@@ -26,7 +26,8 @@ import net.statemesh.zone.plan.node.LeaseWatch.Verdict;
 
 /**
  * Watches the nodes' Leases, and marks a node as silent or, later, lost when its renewals stop ({@link LeaseMarks}). It
- * marks none as lost unless another node still reports. It leaves their pods to the owners' controllers and
+ * skips nodes that the health protocol covers, but revives a dead one that keeps renewing its Lease, and then judges it
+ * by that Lease. It marks no node as lost unless another still reports. It leaves pods to the owners' controllers and
  * {@link OrphanedPods}.
  */
 public final class NodeController implements AutoCloseable {
@@ -61,7 +62,7 @@ public final class NodeController implements AutoCloseable {
      * Starts the controller. The cache must be synced.
      *
      * @param lifeChanged receives the name of a node whose state changed
-     * @param heardOtherwise whether the health protocol covers a node, whose Lease is then ignored
+     * @param heardOtherwise whether the health protocol covers a node
      */
     public NodeController(
             ZoneCache cache,
@@ -104,7 +105,6 @@ public final class NodeController implements AutoCloseable {
         ticker.close();
     }
 
-    /** Evaluates every node once. */
     void tick() {
         long now = nanoTime.getAsLong();
         List<Node> nodes = cache.nodes().getIndexer().list();

@@ -21,7 +21,6 @@ import net.statemesh.zone.plan.Conditions;
  * @param reason one of {@link Reason}
  */
 public record NodeMark(String type, String status, String reason, String message) {
-    /** Returns a copy with another type. */
     public NodeMark as(String other) {
         return new NodeMark(other, status, reason, message);
     }

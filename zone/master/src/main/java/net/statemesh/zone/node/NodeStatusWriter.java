@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
 
 /** Reads node Leases, bypassing the cache, and writes node conditions. */
 public final class NodeStatusWriter {
-    /** The result of reading a Lease. */
     sealed interface Read {
         /** The request failed. */
         record Unreachable() implements Read {}

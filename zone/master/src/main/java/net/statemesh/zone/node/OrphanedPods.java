@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Force-deletes pods whose node is gone, and terminating pods on dead nodes, because no node will confirm their
- * termination. In an existing cluster it handles only the pods of projects. Not thread-safe.
+ * After {@code GRACE}, force-deletes pods whose node is gone, and terminating pods on dead nodes, because no node will
+ * confirm their termination. A StatefulSet's pod stays while its Node exists. In an existing cluster it handles only
+ * the pods of projects. Not thread-safe.
  */
 public final class OrphanedPods {
     /** The time for the node to return, or for the owner's controller to replace the pod. */

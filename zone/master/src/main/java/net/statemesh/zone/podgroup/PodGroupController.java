@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the labels and addresses of all pods as EndpointSlices ({@link PodGroupSlices}), which nodes need for
- * network policies. It runs only on upstream Kubernetes; the embedded API server maintains its own.
+ * Publishes the labels and addresses of all pods with an address of their own as EndpointSlices
+ * ({@link PodGroupSlices}), which nodes need for network policies. It runs only in a dedicated cluster; the embedded
+ * API server maintains its own.
  */
 public final class PodGroupController implements AutoCloseable {
     private static final String BY_GROUP = "pod-group";
@@ -110,7 +111,10 @@ public final class PodGroupController implements AutoCloseable {
         }
     }
 
-    /** New slices come first, so that no pod is without a group. A rejected write does not keep a stale address in another slice. */
+    /**
+     * New slices come first, so that no pod is without a group. A rejected write does not keep a stale address in
+     * another slice.
+     */
     private void synchronize(String namespace, Set<String> groups) {
         Map<String, EndpointSlice> stale = new HashMap<>();
         in(namespace, groups, slices)
@@ -138,7 +142,7 @@ public final class PodGroupController implements AutoCloseable {
         }
     }
 
-    /** Leaves out what the API server adds. It returns an empty list as null. */
+    /** Leaves out what the API server adds, and treats its null lists as empty. */
     private static List<Object> content(EndpointSlice slice) {
         List<Endpoint> endpoints = Objects.requireNonNullElse(slice.getEndpoints(), List.of());
         return List.of(

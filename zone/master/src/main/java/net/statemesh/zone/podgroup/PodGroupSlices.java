@@ -22,7 +22,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import net.statemesh.machine.Ipv4Range;
 
-/** Groups the pods of a namespace by their labels and named ports, as EndpointSlices that belong to no Service. Pure. */
+/**
+ * Groups the pods of a namespace by their labels and named ports, as EndpointSlices that belong to no Service. Pure.
+ */
 final class PodGroupSlices {
     static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
     static final String MANAGER = "pod-groups";
@@ -49,7 +51,10 @@ final class PodGroupSlices {
         }
     }
 
-    /** Empty for a pod without an address of its own. A finished pod still shows an address that another pod may have by now. */
+    /**
+     * Empty for a pod without an address of its own. A finished pod still shows an address that another pod may have by
+     * now.
+     */
     static Optional<Member> member(Pod pod) {
         PodStatus status = pod.getStatus();
         if (status == null
@@ -106,7 +111,9 @@ final class PodGroupSlices {
         slices.add(slice.build());
     }
 
-    /** Containers may repeat a port name, but a slice may not. The last one counts, as it does on the pod's own node. */
+    /**
+     * Containers may repeat a port name, but a slice may not. The last one counts, as it does on the pod's own node.
+     */
     private static List<EndpointPort> ports(Pod pod) {
         Map<String, EndpointPort> byName = new TreeMap<>();
         pod.getSpec().getContainers().stream()

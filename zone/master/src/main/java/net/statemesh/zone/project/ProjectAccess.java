@@ -29,8 +29,8 @@ import net.statemesh.zone.plan.project.ProjectObjects;
 import net.statemesh.zone.plan.project.ProjectReaders;
 
 /**
- * Maintains the RBAC rules that must list objects by name: an owner can read only their own Projects, and a deploy token only the releases of
- * its application.
+ * Maintains the RBAC rules that must list objects by name: an owner can read only their own Projects, and a deploy
+ * token only the releases of its application. It also maintains the console's role binding.
  */
 final class ProjectAccess implements AutoCloseable {
     private static final long NO_RESYNC = 0;
@@ -98,7 +98,9 @@ final class ProjectAccess implements AutoCloseable {
         client.rbac().clusterRoles().withName(project.readerName()).delete();
     }
 
-    /** A rule without {@code resourceNames} would match every release, so an application without releases gets no rule. */
+    /**
+     * A rule without {@code resourceNames} would match every release, so an application without releases gets no rule.
+     */
     private List<PolicyRule> releaseRules(ObjectKey application) {
         List<String> names = cache.releasesOfApplication(application).stream()
                 .map(release -> release.getMetadata().getName())

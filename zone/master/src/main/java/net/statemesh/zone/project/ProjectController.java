@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles each Project's namespace, policies, quota, RBAC objects and status. A project and its namespace have the
- * same name.
+ * same name. An existing namespace without the project's label is left alone, except {@code default}.
  */
 public final class ProjectController implements AutoCloseable {
     private static final int WORKERS = 2;

@@ -61,8 +61,9 @@ final class ProjectObjectWriter {
     }
 
     /**
-     * Sets the level {@code baseline} unless the administrator has chosen one. The namespace {@code default} of an existing cluster
-     * is shared, so it gets none. On the embedded API server, the node agents enforce the restrictions.
+     * Sets the level {@code baseline} unless the administrator has chosen one. The namespace {@code default} of an
+     * existing cluster is shared, so it gets none. On the embedded API server, the node agents enforce the
+     * restrictions.
      */
     private Namespace withPodSecurity(Namespace wanted) {
         String name = wanted.getMetadata().getName();

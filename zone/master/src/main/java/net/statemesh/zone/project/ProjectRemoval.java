@@ -22,7 +22,8 @@ import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
 /**
- * Empties a project. Applications and runs go first, so that pods terminate gracefully, and the namespace goes last.
+ * Empties a project. File systems, machines, buckets, applications and runs go first, so that pods terminate
+ * gracefully. The namespace goes last, unless it is {@code default}.
  */
 final class ProjectRemoval {
     private final KubernetesClient client;

@@ -49,7 +49,10 @@ public final class WorkQueue<K> {
         locked(() -> enqueue(key));
     }
 
-    /** Queues the key after a delay. The earliest of several deadlines applies. */
+    /**
+     * Queues the key after a delay. The earliest of several deadlines applies. Does nothing if the key is already
+     * queued.
+     */
     public void addAfter(K key, Duration delay) {
         locked(() -> schedule(key, nanoTime.getAsLong() + delay.toNanos()));
     }

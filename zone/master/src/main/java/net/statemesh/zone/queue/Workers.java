@@ -74,7 +74,7 @@ public final class Workers<K> implements AutoCloseable {
         queue.addFailed(key);
     }
 
-    /** Waits for work in progress, and interrupts it after a grace period. */
+    /** Closes the queue, waits for work in progress, and interrupts it after a grace period. */
     @Override
     public void close() {
         close(GRACE);

@@ -44,8 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the pod of each Run (a command that is started once), reports its status, and deletes old runs. A run never
- * gets a second pod.
+ * Creates the pod of each Run (a command that is started once), reports its status, and deletes old runs. Once its
+ * status names a pod, a run never gets another.
  */
 public final class RunController implements AutoCloseable {
     private static final int WORKERS = 2;
@@ -189,7 +189,10 @@ public final class RunController implements AutoCloseable {
         return plan.status();
     }
 
-    /** Records a failure on the application. Successes go to the run, or they would flood the application's history. */
+    /**
+     * Writes the status. A failure's Event goes to the application, if any. Successes would flood its history, so they
+     * go to the run.
+     */
     private void report(Run run, RunStatus status) {
         Run changed = new Run();
         changed.setMetadata(run.getMetadata());

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param fitting the examined nodes that fit
  * @param tallies the refusal reasons, most common first
  * @param verdicts at most {@value #MAX_VERDICTS}, the chosen node first; in a larger zone, the {@value #MAX_BEST}
- *     best or else refused ones
+ *     best or, if none fits, only refused ones
  * @param advice what would make an unschedulable pod fit
  * @param preemption the planned preemption, if no node fits
  */

@@ -10,7 +10,7 @@ import net.statemesh.api.project.Profile;
 /**
  * A pod's constraints that do not depend on other pods. Pods with equal demands are eligible for the same nodes.
  *
- * @param project the pod's namespace, or empty if no node is reserved for that project
+ * @param project the pod's namespace, which the ledger's cache key leaves empty if no node is reserved for it
  * @param terms the required node affinity; one must match unless there are none
  * @param unknown descriptions of the pod's unsupported rules
  * @param userNamespace whether the pod has {@code hostUsers: false}

@@ -36,7 +36,6 @@ final class Eligibility {
         nodes.forEach(this::put);
     }
 
-    /** Evaluates a new or changed node. */
     void put(NodeState node) {
         remove(node);
         if (node.slot() >= bySlot.length) {

@@ -2,7 +2,7 @@
 package net.statemesh.zone.scheduler;
 
 /**
- * A group of pods that are scheduled all together or not at all.
+ * A group of pods of which none is bound until at least {@code size} have or get a node.
  *
  * @param timeoutMillis the wait after which an unscheduled gang is reported
  */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The unscheduled members of gangs, by application. A gang's pods are scheduled all together or not at all. */
+/** The unscheduled members of gangs, by application. */
 final class Gangs {
     private final Map<String, NavigableMap<String, Waiting>> members = new HashMap<>();
 

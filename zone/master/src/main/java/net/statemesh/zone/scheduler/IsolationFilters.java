@@ -15,7 +15,9 @@ final class IsolationFilters {
         return owner == null || owner.equals(pod.project()) ? null : "reserved for another project";
     }
 
-    /** A node that does not enforce network policies serves one project. */
+    /**
+     * A node that does not enforce network policies serves one project, unless the zone sets {@code allowUnisolated}.
+     */
     static @Nullable String enforcement(Demands pod, NodeFacts node) {
         return node.soleProject().isEmpty() || node.soleProject().equals(pod.project())
                 ? null

@@ -184,12 +184,10 @@ public final class NodeLedger {
         return Optional.ofNullable(nodes.get(name));
     }
 
-    /** Returns whether any placed pod has a lower priority. */
     boolean hasLowerThan(int priority) {
         return !priorities.isEmpty() && priorities.firstKey() < priority;
     }
 
-    /** Returns the cached eligible nodes for these demands. */
     Eligibility eligible(Demands demands) {
         Demands key = ownNodes.containsKey(demands.project()) ? demands : demands.ofNoProject();
         return eligibilities.computeIfAbsent(key, each -> new Eligibility(each, nodes(), bySlot.size()));

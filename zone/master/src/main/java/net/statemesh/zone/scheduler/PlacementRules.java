@@ -21,8 +21,9 @@ import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a pod's affinity and topology spread. It supports rules within one namespace and over a {@link Domain}. Any
- * other required rule makes the pod unschedulable, and any other preferred rule is ignored.
+ * Parses a pod's affinity and topology spread. It supports required node affinity, and pod rules within one namespace
+ * and over a {@link Domain}. A spread rule must select the pod itself, with {@code minDomains} 1. Any other required
+ * rule makes the pod unschedulable, and any other preferred rule is ignored.
  */
 final class PlacementRules {
     private final Pod pod;

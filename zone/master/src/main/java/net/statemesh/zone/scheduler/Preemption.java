@@ -12,7 +12,7 @@ import java.util.Optional;
  * A plan to free capacity on a node for a pod with a higher priority.
  *
  * @param victims the pods to delete, sorted by key; empty if terminating pods free enough
- * @param belowFloor how many victims take their application below its minimum
+ * @param belowFloor how many victims take their application below its minimum, which is avoided but allowed
  */
 public record Preemption(String node, List<PlacedPod> victims, int belowFloor) {
     /** The maximum number of nodes compared. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses a node for one pod. Among the nodes that pass all filters, the highest weighted score wins, and the name
- * breaks ties. The decision depends only on the ledger's state.
+ * Chooses a node for one pod. Among the first {@link Search#ENOUGH} nodes that pass all filters, the highest weighted
+ * score wins, and the name breaks ties. The decision depends only on the ledger's state.
  */
 public final class Scheduler {
     private record Scored(NodeState node, double total) {

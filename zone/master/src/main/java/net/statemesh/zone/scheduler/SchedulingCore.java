@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * milliseconds of a monotonic clock. Not thread-safe.
  *
  * <p>{@link #next} takes the most important pod from the queue and lets {@link Scheduler} choose a node, whose capacity
- * is reserved immediately. A pod that fits nowhere may preempt others, and is parked until an event could help it. A
- * gang is decided in one step, and reserves nothing if it does not fit.
+ * is reserved immediately. A pod that fits nowhere may preempt others, and is parked until an event could help it, for
+ * at most a minute. A gang is decided in one step, and reserves nothing if it does not fit.
  */
 public final class SchedulingCore {
     private final NodeLedger ledger = new NodeLedger();

@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending pods, ordered by priority and then by age. An unschedulable pod is parked until an event could help it,
- * and repeated failures back off exponentially. Times are milliseconds of a monotonic clock. Not thread-safe.
+ * The pending pods, ordered by priority and then by their last {@link #add}. An unschedulable pod is parked until it is
+ * woken or times out, and repeated failures back off exponentially. Times are milliseconds of a monotonic clock. Not
+ * thread-safe.
  */
 final class SchedulingQueue {
     static final long FIRST_BACKOFF_MILLIS = 100;
@@ -112,7 +113,10 @@ final class SchedulingQueue {
         }
     }
 
-    /** Wakes the matching parked pods: the most important immediately, and the others after their backoff. */
+    /**
+     * Wakes the matching parked pods: the {@link #AT_ONCE} most important immediately, and the others after their
+     * backoff.
+     */
     void wake(Predicate<String> helped, long nowMillis) {
         List<Entry> woken = new ArrayList<>();
         for (Entry entry : parked) {

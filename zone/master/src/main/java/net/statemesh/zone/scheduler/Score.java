@@ -30,7 +30,10 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
             (pod, node) -> node.facts().seat().state() == Seat.State.ELECTED,
             (pod, node, around) ->
                     Math.min(1, Math.log1p((double) node.facts().seat().height()) / FULL_HEIGHT_LOG));
-    /** A discount closes up to this share of the gap to a perfect score. That is less than a second replica on the node costs. */
+    /**
+     * A discount closes up to this share of the gap to a perfect score. That is less than a second replica on the node
+     * costs.
+     */
     private static final double PRICE_WEIGHT = 0.25;
 
     private static final Score IMAGE_LOCALITY =
@@ -84,7 +87,6 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
         return mean + (1 - mean) * PRICE_WEIGHT * node.facts().discount();
     }
 
-    /** Returns the applicable scores by name. */
     static Map<String, Double> rates(PodRequest pod, NodeState node, TopologyRules around) {
         Map<String, Double> rates = new LinkedHashMap<>();
         for (Score score : of(pod.policy())) {

@@ -5,7 +5,6 @@ import java.util.List;
 
 /** A scheduling result to write. */
 public sealed interface Step {
-    /** A pod with its decision. */
     record Choice(PodRequest pod, Decision decision) {}
 
     /** Binds one pod or a gang, whose capacity is already reserved. */

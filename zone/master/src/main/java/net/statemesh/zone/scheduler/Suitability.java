@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.project.Profile;
 
-/** Applies the scheduler's node filters to decide which nodes should run a DaemonSet's pod. */
+/**
+ * Applies some of the scheduler's node filters to decide which nodes should run a DaemonSet's pod. The scheduler may
+ * still refuse the pod there.
+ */
 public final class Suitability {
     /** Whether a node should run the pod. */
     public enum Finding {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The number of nodes rejected for one reason.
  *
  * @param reason as in {@link Refusal}
- * @param alone how many were rejected for this reason only
+ * @param alone how many were rejected for this reason only; a {@link NodeFilter}'s count ignores capacity and
+ *     topology
  * @param nearest the node with the most of the lacking resource, or empty
  * @param free that node's free amount
  */

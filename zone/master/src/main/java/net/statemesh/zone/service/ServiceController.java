@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each application an owned Service with its name. It leaves an existing Service with another owner alone. */
+/**
+ * Gives each application an owned Service with its name, unless that is not a valid Service name. It leaves an existing
+ * Service with another owner alone.
+ */
 public final class ServiceController implements AutoCloseable {
     private static final int WORKERS = 2;
     private static final int CONFLICT = 409;

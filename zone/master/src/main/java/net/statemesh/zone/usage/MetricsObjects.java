@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts a kubelet's summary into objects of the metrics API. It copies only numbers, so a node cannot make a list unreadable. Pure. */
+/**
+ * Converts a kubelet's summary into objects of the metrics API. It copies only numbers, so a node cannot make a list
+ * unreadable. Pure.
+ */
 final class MetricsObjects {
     static final String GROUP = "metrics.k8s.io";
     static final String VERSION = "v1beta1";

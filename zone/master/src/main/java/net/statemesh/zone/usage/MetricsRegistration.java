@@ -54,7 +54,10 @@ public final class MetricsRegistration {
                         .build());
     }
 
-    /** Makes this server the only endpoint. The aggregation layer picks endpoints at random, so it must not know those of dead machines. */
+    /**
+     * Makes this server the only endpoint. The aggregation layer picks endpoints at random, so it must not know those
+     * of dead machines.
+     */
     public static void publish(KubernetesClient client, String address, int port) {
         EndpointSlice slice = new EndpointSliceBuilder()
                 .withNewMetadata()

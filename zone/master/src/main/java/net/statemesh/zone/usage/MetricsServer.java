@@ -36,7 +36,10 @@ public final class MetricsServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
-    /** @param tls must trust only the CA of the API server's front proxy certificate, because every client may read all metrics */
+    /**
+     * @param tls must trust only the CA of the API server's front proxy certificate, because every client may read
+     *     all metrics
+     */
     public MetricsServer(InetSocketAddress address, SSLContext tls, ResourceMetrics metrics) throws IOException {
         this.metrics = metrics;
         SSLParameters mutual = tls.getDefaultSSLParameters();

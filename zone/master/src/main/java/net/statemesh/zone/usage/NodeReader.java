@@ -45,7 +45,10 @@ public final class NodeReader implements AutoCloseable {
                 .build();
     }
 
-    /** Completes with a missing node if the node does not respond properly. Callers within a few seconds share one request. */
+    /**
+     * Completes with Jackson's {@code MissingNode} if the node does not respond properly. Callers within a few seconds
+     * share one request.
+     */
     CompletableFuture<JsonNode> read(String address) {
         return recent.computeIfAbsent(address, this::request);
     }

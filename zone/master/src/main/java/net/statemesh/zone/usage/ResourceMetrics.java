@@ -23,7 +23,7 @@ import net.statemesh.api.node.NodeLife;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures pods and nodes on demand, so a zone in which nothing autoscales sends no requests to its nodes.
+ * Measures pods and nodes on demand; it polls no node by itself.
  *
  * @param summaries reads the kubelets' {@code /stats/summary}
  * @param traffic reads the byte counters of the network services
@@ -45,7 +45,10 @@ public record ResourceMetrics(
         this(client, summaries, traffic, clock, Optional::empty);
     }
 
-    /** Measures all pods of the zone. Listing them again from the API server would take longer than a request may in a large zone. */
+    /**
+     * Measures all pods of the zone. Listing them again from the API server would take longer than a request may in a
+     * large zone.
+     */
     public List<ObjectNode> allPods() {
         return ofPods(cachedPods
                 .get()

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The resource metrics API ({@code metrics.k8s.io}) of a zone with control machines. Start with {@link net.statemesh.zone.usage.MetricsServer}. */
+/**
+ * The resource metrics API ({@code metrics.k8s.io}) of a zone with control machines. Start with
+ * {@link net.statemesh.zone.usage.MetricsServer}.
+ */
 @NullMarked
 package net.statemesh.zone.usage;
 

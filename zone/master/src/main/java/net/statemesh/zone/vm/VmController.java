@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each VirtualMachine as an Application that it owns, and reports its status, as {@link VmPlanner} decides. It
- * deletes only empty volumes that were created for the machine.
+ * deletes only volumes that were created for the machine and stayed empty because its boot data was rejected.
  */
 public final class VmController implements AutoCloseable {
     private final KubernetesClient client;

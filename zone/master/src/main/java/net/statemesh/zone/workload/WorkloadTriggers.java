@@ -45,7 +45,6 @@ public final class WorkloadTriggers {
         nodesChanged();
     }
 
-    /** Queues all DaemonSets. */
     public void nodesChanged() {
         addAll(Workload.DAEMON_SET, "");
     }
