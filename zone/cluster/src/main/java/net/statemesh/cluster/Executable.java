@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import net.statemesh.machine.SystemProgram;
 
-/** Runs a command to its end. Tests replace it to observe the commands. */
+/** Runs a command until it exits. The caller checks the exit code. */
 @FunctionalInterface
 public interface Executable {
     /** Leaves time for the snapshot of a large etcd database. */

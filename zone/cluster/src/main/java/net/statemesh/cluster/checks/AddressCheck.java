@@ -36,7 +36,10 @@ public final class AddressCheck {
         }
     }
 
-    /** Throws if the range overlaps a route. The routes are the lines of {@code /proc/net/route} on a little-endian machine. */
+    /**
+     * Throws if the range overlaps a route. The routes are the lines of {@code /proc/net/route} on a little-endian
+     * machine.
+     */
     public static void requireNoOverlap(Ipv4Range zone, List<String> routes) {
         for (String route : routes) {
             String[] fields = route.strip().split("\\s+", -1);

@@ -14,7 +14,7 @@ public final class ClockCheck {
 
     private ClockCheck() {}
 
-    /** Throws if the clock is earlier than a past event, which is named like "the backup was taken". */
+    /** Throws if the clock is more than {@code MAX_SKEW} before a past event, named like "the backup was taken". */
     public static void requireAfter(Instant now, Instant past, String event) {
         if (now.plus(MAX_SKEW).isBefore(past)) {
             throw wrong(now, event + " at " + seconds(past));

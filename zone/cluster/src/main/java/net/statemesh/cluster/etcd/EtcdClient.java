@@ -13,7 +13,10 @@ import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.Executable;
 import net.statemesh.machine.SystemProgram;
 
-/** Administers etcd through one member with {@code etcdctl}. A failed operation throws {@link ClusterErrors#ETCD_FAILED}. */
+/**
+ * Administers etcd through one member with {@code etcdctl}. A failed operation throws
+ * {@link ClusterErrors#ETCD_FAILED}.
+ */
 public final class EtcdClient {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -16,7 +16,8 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * The etcd member of a control machine. Clients and peers need a certificate of etcd's own CA, so a node's certificate gives no access.
+ * The etcd member of a control machine. Clients and peers need a certificate of etcd's own CA, so a node's certificate
+ * gives no access.
  *
  * @param home the folder for its configuration and data
  * @param pki the folder with {@code NAME.crt} and {@code NAME.key} of each identity
@@ -51,9 +52,11 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
     }
 
     /**
-     * Writes the configuration. etcd uses both arguments only while it has no data, so changing them does not restart it.
+     * Writes the configuration. etcd uses both arguments only while it has no data, so changing them does not restart
+     * it.
      *
-     * @param mayFound whether it may start an empty cluster; if a member that has lost its data did so, all nodes would stop their pods
+     * @param mayFound whether it may start an empty cluster; if a member that has lost its data did so, all nodes
+     *     would stop their pods
      * @param peers the addresses of the other members by name, for a member that joins
      */
     public Service configure(boolean mayFound, Map<String, String> peers) throws IOException {
@@ -96,8 +99,9 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
     }
 
     /**
-     * Creates the data of a new cluster with this one member. The revision is raised in proportion to the snapshot's age, so it exceeds every
-     * revision that clients have seen since, even if the snapshot has been restored before. Watches with an older revision must list again.
+     * Creates the data of a new cluster with this one member. The revision is raised in proportion to the snapshot's
+     * age, so it exceeds every revision that clients have seen since, even if the snapshot has been restored before.
+     * Watches with an older revision must list again.
      */
     public void restore(Path snapshot, Duration age, Path target) throws IOException {
         EtcdClient.run(
@@ -116,7 +120,6 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
                         "--mark-compacted"));
     }
 
-    /** Returns a client for the member at an IP address. */
     public EtcdClient client(String memberAddress) {
         return new EtcdClient(binaries, pki, memberAddress);
     }

@@ -18,7 +18,10 @@ final class ApiServerFiles {
                   defaults: {enforce: baseline, enforce-version: latest}
             """;
 
-    /** Records who changed an object, read a Secret or entered a pod. It records no content, and no periodic writes. */
+    /**
+     * Records who changed an object, read a Secret or entered a pod. It records no content, Events, Leases, reviews or
+     * status writes.
+     */
     static final String AUDIT_POLICY = """
             apiVersion: audit.k8s.io/v1
             kind: Policy

@@ -14,8 +14,9 @@ import java.util.Set;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * The authorizers of kube-apiserver, which reloads the file when it changes. Kubernetes cannot revoke a certificate, so revoked groups are
- * sent to a webhook that denies them. They are also denied while it is down, and no other request depends on it.
+ * The authorizers of kube-apiserver, which reloads the file when it changes. Kubernetes cannot revoke a certificate, so
+ * revoked groups are sent to a webhook that denies them. They are also denied while it is down, and no other request
+ * depends on it.
  *
  * @param home the {@link KubernetesServers#home}
  */
@@ -30,7 +31,10 @@ public record AuthorizationFile(Path home) {
         return home.resolve("authorization");
     }
 
-    /** Creates the file unless it exists. The revocations are unknown then, so a new file denies all nodes until {@link #deny} is called. */
+    /**
+     * Creates the file unless it exists. The revocations are unknown then, so a new file denies all nodes until
+     * {@link #deny} is called.
+     */
     public Path ensure() throws IOException {
         if (Files.notExists(file())) {
             deny(Set.of(ALL_NODES));

@@ -46,7 +46,10 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
         }
     }
 
-    /** Writes the configuration of a server that listens on all addresses, and advertises its mesh address to pods and nodes. */
+    /**
+     * Writes the configuration of a server that listens on all addresses, and advertises its mesh address to pods and
+     * nodes.
+     */
     public Service apiServer(int port, String meshAddress, Ipv4Range services, List<String> extraFlags)
             throws IOException {
         Path admission = write(home.resolve("admission.yaml"), ApiServerFiles.ADMISSION);

@@ -13,13 +13,15 @@ import net.statemesh.cluster.Sha256;
 import net.statemesh.machine.DnsNames;
 
 /**
- * A process that a machine keeps running. Services have no start order, so each one must retry or exit while it lacks a dependency.
+ * A process that a machine keeps running. Services have no start order, so each one must retry or exit while it lacks a
+ * dependency.
  *
  * @param name a DNS label; the systemd unit is {@code statemesh-NAME.service}
  * @param command the executable and its arguments, which every user of the machine can read
- * @param revision identifies the inputs that the process reads at startup; a service is restarted when any of its fields changes
- * @param unitSettings additional lines of the unit's {@code [Service]} section, which apply only under systemd, except for the
- *     {@linkplain #niceness priority}
+ * @param revision identifies the inputs that the process reads at startup; a service is restarted when any of its
+ *     fields changes
+ * @param unitSettings additional lines of the unit's {@code [Service]} section, which apply only under systemd,
+ *     except for the {@linkplain #niceness priority}
  */
 public record Service(
         String name,
@@ -82,7 +84,10 @@ public record Service(
                 .orElse(0);
     }
 
-    /** Under systemd, lets the process write only to these existing folders, and leaves it the capabilities to read files and bind low ports. */
+    /**
+     * Under systemd, lets the process write only to these existing folders, and leaves it the capabilities to read
+     * files and bind low ports.
+     */
     public Service confinedTo(Path... writable) {
         return withUnitSettings(
                 "CapabilityBoundingSet=CAP_NET_BIND_SERVICE CAP_DAC_READ_SEARCH",

@@ -6,7 +6,10 @@ import java.util.List;
 
 /** The service manager of a machine. Every operation can be repeated after an interruption. */
 public interface Services {
-    /** Installs and starts services. One that runs with another definition is terminated before this returns, and an unchanged one keeps running. */
+    /**
+     * Installs and starts services, without waiting for readiness. The old process of a changed one exits before this
+     * returns, and an unchanged one keeps running.
+     */
     void start(List<Service> services) throws IOException;
 
     /** Terminates a service and keeps it installed. Does nothing for an unknown name. */

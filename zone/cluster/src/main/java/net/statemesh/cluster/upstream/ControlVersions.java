@@ -20,7 +20,7 @@ public record ControlVersions(Version kubernetes, Version etcd) {
 
     private static final Version NEWEST_ETCD = new Version(3, 5, 0);
 
-    /** Asks the executables in a folder. */
+    /** Runs the executables in a folder with {@code --version}. */
     public static ControlVersions in(Path folder) {
         Version apiServer = Version.of(folder.resolve("kube-apiserver"));
         Version controllers = Version.of(folder.resolve("kube-controller-manager"));
@@ -38,7 +38,7 @@ public record ControlVersions(Version kubernetes, Version etcd) {
         requireBetween("etcd", etcd, OLDEST_ETCD, NEWEST_ETCD);
     }
 
-    /** Throws unless these versions can open the data of {@code earlier}. Upstream supports neither a downgrade nor skipping a minor version. */
+    /** Throws for an older or skipped minor version, which upstream does not support. Patch levels are not compared. */
     public void requireSuccessorOf(ControlVersions earlier) {
         requireStep("Kubernetes", earlier.kubernetes, kubernetes);
         requireStep("etcd", earlier.etcd, etcd);

@@ -10,7 +10,10 @@ public final class PinnedReleases {
     private static final String ETCD =
             "https://github.com/etcd-io/etcd/releases/download/v3.5.29/etcd-v3.5.29-linux-amd64.tar.gz";
 
-    /** Kubernetes publishes each checksum at the file's URL plus {@code .sha256}, and etcd in the release's {@code SHA256SUMS}. */
+    /**
+     * Kubernetes publishes each checksum at the file's URL plus {@code .sha256}, and etcd in the release's
+     * {@code SHA256SUMS}.
+     */
     static final List<Artifact> ARTIFACTS = List.of(
             new Artifact(
                     URI.create(ETCD),

@@ -20,8 +20,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Installs upstream executables from a folder, the companion package or the pinned downloads, in this order of preference. A file becomes
- * executable only after its checksum has been verified. Each set of files gets its own folder, so an upgrade leaves the running version intact.
+ * Installs upstream executables from a folder, the companion package or the pinned downloads, in this order of
+ * preference. A file becomes executable only after its checksum has been verified: a download's against the pinned
+ * value, a local file's against its folder's {@code SHA256SUMS}. Each set of files gets its own folder, so an upgrade
+ * leaves the running version intact.
  */
 public final class UpstreamInstaller {
     public static final Path FOLDER = Path.of("/var/lib/statemesh/upstream");
@@ -60,7 +62,9 @@ public final class UpstreamInstaller {
         return folder;
     }
 
-    /** Downloads all pinned programs directly into the root folder, which can then be the source of {@link #install}. */
+    /**
+     * Downloads all pinned programs directly into the root folder, which can then be the source of {@link #install}.
+     */
     public void downloadAll() throws IOException {
         Files.deleteIfExists(root.resolve(ChecksumFile.NAME)); // it may describe another release
         installInto(root, pinned);

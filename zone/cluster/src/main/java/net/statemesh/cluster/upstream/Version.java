@@ -30,7 +30,6 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
                         Integer.parseInt(number.group(3))));
     }
 
-    /** Runs the program with {@code --version}. */
     static Version of(Path program) {
         String output;
         try {

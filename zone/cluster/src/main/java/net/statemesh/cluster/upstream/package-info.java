@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Installs verified executables of etcd and Kubernetes. Start with {@link net.statemesh.cluster.upstream.UpstreamInstaller}. */
+/**
+ * Installs verified executables of etcd and Kubernetes. Start with
+ * {@link net.statemesh.cluster.upstream.UpstreamInstaller}.
+ */
 @NullMarked
 package net.statemesh.cluster.upstream;
 
