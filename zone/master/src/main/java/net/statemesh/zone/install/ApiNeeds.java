@@ -16,10 +16,13 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 
-/** Checks that an API server offers every resource that the installation creates or that its roles name. */
+/**
+ * Checks that an API server offers the resources that the installation creates or that the base roles of masters,
+ * routers and owners name. The zone's own and optional API groups are not required.
+ */
 public final class ApiNeeds {
     private static final String VERSION = "v1";
-    /** The zone's own group, and those that it works without: pod metrics, the Gateway API, and workloads that owners only list. */
+    /** The last three hold workloads, which owners only list. */
     private static final Set<String> NOT_NEEDED =
             Set.of(ApiGroup.GROUP, Roles.METRICS, GatewayApi.GROUP, "apps", "batch", "autoscaling");
 

@@ -10,17 +10,13 @@ import java.util.List;
  * @param fields the differing fields for {@link Action#CHANGE}, for example {@code data.domain}
  */
 public record Change(Action action, String object, List<String> fields) {
-    /** The kind of change. */
     public enum Action {
-        /** The object does not exist yet. */
         CREATE,
-        /** The object differs. */
         CHANGE,
-        /** The object is up to date. */
         KEEP,
         /** The object is obsolete, or the zone is being uninstalled. */
         REMOVE,
-        /** The object exists but was not created by an installation, and must not be touched. */
+        /** The object exists but was not created by an installation, so the caller must not install. */
         REFUSE
     }
 

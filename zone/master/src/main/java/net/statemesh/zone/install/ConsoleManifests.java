@@ -55,7 +55,7 @@ public final class ConsoleManifests {
         return Roles.clusterRole(ConsoleNames.MEMBERS_ROLE, Roles.rule(Roles.RBAC, "rolebindings", "delete"));
     }
 
-    /** The console has a pod of its own there, so that the masters' account cannot issue users' tokens. */
+    /** The console has its own pod on an existing cluster, so that the masters' account cannot issue users' tokens. */
     public static List<HasMetadata> onCluster(String image) {
         Container container = ZonePods.process(image, "console", "10m", "384Mi")
                 .addNewPort()

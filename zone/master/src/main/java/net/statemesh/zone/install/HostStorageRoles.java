@@ -7,7 +7,9 @@ import java.util.List;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.volume.VolumeNames;
 
-/** The permissions of storage services that run as host services, in addition to those in {@link VolumeManifests#all}. */
+/**
+ * The permissions of storage services that run as host services, in addition to those in {@link VolumeManifests#all}.
+ */
 final class HostStorageRoles {
     private static final String CERTIFICATES = "certificates.k8s.io";
     private static final String REQUESTS = "certificatesigningrequests";

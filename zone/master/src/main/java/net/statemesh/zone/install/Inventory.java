@@ -14,7 +14,7 @@ import net.statemesh.api.SystemNames;
 
 /**
  * The installed objects in creation order, stored in the ConfigMap {@code statemesh-system/installed}. It is written
- * before them, so that a partial installation can be removed.
+ * before all of them but its namespace, so that a partial installation can be removed.
  */
 final class Inventory {
     static final String NAME = "installed";

@@ -33,7 +33,8 @@ public record OwnVolumes(KubernetesClient administrator) {
     }
 
     /**
-     * Has the controller destroy all volumes once they are unmounted. The storage services must still run.
+     * Deletes the claims, and has the controller destroy all volumes once they are unmounted. The storage services must
+     * still run.
      *
      * @return the volumes that remain after the timeout
      */

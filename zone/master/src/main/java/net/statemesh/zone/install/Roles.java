@@ -26,7 +26,7 @@ import net.statemesh.zone.plan.project.ProjectObjects;
 /**
  * The zone's base RBAC roles, which {@link WorkloadPermissions} extends except on an existing cluster. They grant only
  * the calls that their holders make, and what Kubernetes demands for those calls, such as holding a permission in order
- * to grant it. The {@code contract} tests record both.
+ * to grant it. The {@code contract} tests fail on a refused call and on an unused grant.
  */
 public final class Roles {
     public static final String MASTER = "statemesh-master";
@@ -327,7 +327,6 @@ public final class Roles {
                 .build();
     }
 
-    /** Restricts a rule to one resource name. */
     static PolicyRule named(PolicyRule rule, String name) {
         return new PolicyRuleBuilder(rule).withResourceNames(name).build();
     }

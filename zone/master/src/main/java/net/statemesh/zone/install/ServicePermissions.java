@@ -10,8 +10,8 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.zone.exact.ServerSideApply;
 
 /**
- * The permissions that the master needs in a project for which it runs a service, such as an object server. The master binds them in
- * that project only, so it cannot read Secrets outside of projects.
+ * The permissions that the master needs in a project for which it runs a service, such as an object server. The master
+ * binds them in that project only, so they give no access to the Secrets of other namespaces.
  */
 public final class ServicePermissions {
     /** The name of the ClusterRole and of each RoleBinding. */
@@ -28,7 +28,9 @@ public final class ServicePermissions {
                 Roles.rule(ApiGroup.GROUP, "volumes", "patch"));
     }
 
-    /** Binds the role to the master. The API server can still deny the next request, until its cache has the binding. */
+    /**
+     * Binds the role to the master. The API server can still deny the next request, until its cache has the binding.
+     */
     public static void grant(KubernetesClient master, String project) {
         RoleBinding binding = Roles.roleBinding(project, NAME)
                 .editMetadata()

@@ -37,7 +37,10 @@ public final class VolumeManifests {
         return List.copyOf(all);
     }
 
-    /** Returns the objects for a zone whose storage services are host services. The ConfigMap lists its control machines. */
+    /**
+     * Returns the objects for a zone whose storage services are host services. The ConfigMap lists its control
+     * machines.
+     */
     public static List<HasMetadata> onControlMachines(String machinesConfigMap) {
         List<HasMetadata> all = new ArrayList<>(all());
         all.addAll(HostStorageRoles.all(machinesConfigMap));
@@ -46,7 +49,10 @@ public final class VolumeManifests {
         return List.copyOf(all);
     }
 
-    /** Live migration needs the driver to know which pod mounts a volume. Before Kubernetes 1.29, an upgrade cannot change this field. */
+    /**
+     * Live migration needs the driver to know which pod mounts a volume. Before Kubernetes 1.29, an upgrade cannot
+     * change this field.
+     */
     static HasMetadata withPodInfo(HasMetadata object) {
         return object instanceof CSIDriver driver
                         && driver.getMetadata().getName().equals(VolumeNames.DRIVER)
@@ -68,7 +74,10 @@ public final class VolumeManifests {
                 .build();
     }
 
-    /** A mount belongs to one pod, and cannot serve requests before that pod's sandbox exists. The kubelet must not change its files. */
+    /**
+     * A mount belongs to one pod, and cannot serve requests before that pod's sandbox exists. The kubelet must not
+     * change its files.
+     */
     private static HasMetadata filesDriver() {
         return new CSIDriverBuilder()
                 .withNewMetadata()

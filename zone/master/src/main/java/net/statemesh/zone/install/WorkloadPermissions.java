@@ -36,7 +36,10 @@ final class WorkloadPermissions {
         };
     }
 
-    /** There the master also publishes pod groups and resource metrics, which the embedded API server does itself. */
+    /**
+     * On a dedicated cluster, the master also publishes pod groups and resource metrics, which the embedded API server
+     * does itself.
+     */
     static List<PolicyRule> onDedicatedCluster(String role) {
         List<PolicyRule> rules = new ArrayList<>(of(role));
         if (role.equals(Roles.MASTER)) {
@@ -88,8 +91,9 @@ final class WorkloadPermissions {
     }
 
     /**
-     * An owner can grant a chart's Role only the permissions listed here. The owner cannot create or change pods, because only the pods that the
-     * master creates are confined to the project, and cannot write endpoints, which could send traffic to another project.
+     * An owner can grant a chart's Role only these permissions and those of {@link Roles#projectOwner}. The owner
+     * cannot create or update pods, because only the pods that the master creates are confined to the project, and
+     * cannot write endpoints, which could send traffic to another project.
      */
     private static List<PolicyRule> ofOwner() {
         return List.of(

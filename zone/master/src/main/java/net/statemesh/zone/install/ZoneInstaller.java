@@ -21,9 +21,9 @@ import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs or upgrades a zone on an API server. It is idempotent and needs an administrator's client. Objects are
- * recorded in the inventory before they are created, and admission policies are enforced before permissions are
- * granted. Seeds are created once and never updated.
+ * Installs or upgrades a zone on an API server. It is idempotent and needs an administrator's client. Objects other
+ * than the zone's namespace are recorded in the inventory before they are created, and any admission policies are
+ * enforced before permissions are granted. Seeds are created once and never updated.
  */
 public final class ZoneInstaller {
     private static final long ESTABLISHED_SECONDS = 30;
@@ -68,14 +68,18 @@ public final class ZoneInstaller {
     }
 
     /**
-     * Returns the installer for the Kubernetes of {@code zone create}, which must run with the {@link UpstreamSettings}. The master runs
-     * workloads there, and project owners may create them once the API server enforces the admission policies.
+     * Returns the installer for the Kubernetes of {@code zone create}, which must run with the
+     * {@link UpstreamSettings}. The master runs workloads there, and project owners may create them once the API server
+     * enforces the admission policies.
      */
     public ZoneInstaller onControlMachines() {
         return new ZoneInstaller(administrator, pods, InstallTarget.DEDICATED_CLUSTER);
     }
 
-    /** Returns what {@link #install} would do, without changing anything. */
+    /**
+     * Returns the changes without making them. Only this method detects foreign objects ({@link Action#REFUSE});
+     * {@link #install} overwrites them.
+     */
     public List<Change> plan(ZoneSettings settings) {
         SequencedSet<ObjectName> installed = inventory.read();
         InstallPlan plan = new InstallPlan(administrator, installed);

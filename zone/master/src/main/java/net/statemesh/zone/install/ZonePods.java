@@ -85,7 +85,6 @@ public final class ZonePods {
                 .build();
     }
 
-    /** Builds a downward API variable. */
     static EnvVar variable(String name, String field) {
         return new EnvVarBuilder()
                 .withName(name)

@@ -54,8 +54,8 @@ public final class ZoneUninstaller {
     }
 
     /**
-     * Returns the customers' objects as {@code application project/name}, {@code run project/name}, {@code project
-     * name} or {@code volume project/name}. The default project is omitted.
+     * Returns the customers' applications, unfinished runs, projects and volumes, for example {@code run project/name}.
+     * The default project itself is omitted.
      */
     public List<String> inUse() {
         if (!isInstalled(Application.class)) {
@@ -89,11 +89,11 @@ public final class ZoneUninstaller {
     }
 
     /**
-     * Removes volumes and projects, then the installed objects in reverse order. The namespace with the inventory goes
-     * last, so that an interrupted call can be repeated.
+     * Removes file systems, volumes and projects, then the installed objects in reverse order. The namespace with the
+     * inventory goes last, so that an interrupted call can be repeated.
      *
-     * @param removed receives each deleted object
-     * @return the objects that remain after the timeout; deleting a project needs a running master
+     * @param removed receives each deleted object, except file systems
+     * @return the objects of the first step that timed out, or empty; deleting a project needs a running master
      */
     public List<String> uninstall(Consumer<String> removed) {
         List<ObjectName> installed = List.copyOf(inventory.read().reversed());

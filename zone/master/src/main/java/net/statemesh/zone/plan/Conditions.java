@@ -9,7 +9,10 @@ import java.util.Optional;
 import net.statemesh.api.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the next conditions; a condition keeps its transition time while its status and reason stay. */
+/**
+ * Builds the next conditions, and drops those that are not set again. A condition keeps its actor and transition time
+ * while its status and reason stay.
+ */
 public final class Conditions {
     private final List<Condition> previous;
     private final String actor;

@@ -8,7 +8,6 @@ public sealed interface Action {
     /** Returns the Event's {@link net.statemesh.api.Reason}. */
     String reason();
 
-    /** Creates a pod. */
     record Create(Pod pod, String reason) implements Action {}
 
     /** Stops new requests to the pod with this UID, before its deletion. */

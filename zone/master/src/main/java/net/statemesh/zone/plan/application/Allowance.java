@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record Allowance(long cpuMillis, long memoryBytes, long pods) {
     public static final Allowance UNLIMITED = new Allowance(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
-    /** Returns the quota that remains after these pods. Finished pods use none. */
+    /** Returns the quota that remains after these pods, which may be negative. Finished pods use none. */
     public static Allowance left(@Nullable ProjectQuota quota, Collection<Pod> pods) {
         if (quota == null) {
             return UNLIMITED;

@@ -29,18 +29,18 @@ import org.jspecify.annotations.Nullable;
  * each call uses its own instance, so any thread may call it.
  *
  * <p>Releases are planned first ({@link ReleasePlan}), and a rollback suppresses all pod actions. While a release
- * command blocks a new release, the pods are planned for the serving release instead.
+ * command blocks a new release, the pods are planned for the serving release instead, if there is one.
  *
  * <p>Failed, lost and fully drained replicas are then deleted. An invalid spec changes nothing else, unless it stops
  * the application. Otherwise {@link Rollout} chooses the replicas to create and remove, separately for the stable and
- * the canary revision. Ready replicas behind an entrypoint drain before deletion, and creation is limited by the
- * project's quota and by {@link SpendAdmission}. An application with volumes replaces its replica without overlap,
- * except in a virtual machine's live migration.
+ * the canary revision. Ready replicas behind an entrypoint drain for {@code drainSeconds} before deletion, and creation
+ * is limited by the project's quota and by {@link SpendAdmission}. An application with volumes replaces its replica
+ * without draining, and without overlap except in a virtual machine's live migration.
  *
  * <p>The plan ends with the status, the due runs, and the time at which to plan again.
  */
 public final class ApplicationPlanner {
-    /** Limits the pods created per pass, so that one application cannot delay the others. */
+    /** Limits the pods created per pass and revision, so that one application cannot delay the others. */
     static final int MAX_CREATES = 50;
 
     private final Observation seen;
@@ -228,7 +228,6 @@ public final class ApplicationPlanner {
                 .forEach(replica -> end(replica, Reason.NODE_DEAD));
     }
 
-    /** Returns whether the replica counts towards the desired number. */
     private boolean countsAsLive(Replica replica) {
         return roster.holdsItsPlace(replica) && !ended.contains(replica.uid());
     }

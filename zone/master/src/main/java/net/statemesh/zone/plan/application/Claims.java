@@ -24,14 +24,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides between applications that compete for a host, a path or a project's application quota. For a host or the
- * quota, the current holder wins, and otherwise the oldest. For a path, the oldest always wins.
+ * quota, the current holder wins, and otherwise the oldest, except that a bucket host is reserved for its project. For
+ * a path, the oldest always wins here, though routers prefer a guarded route to an older open one.
  */
 public final class Claims implements HostOwners {
     private static final Comparator<Application> BY_AGE = Comparator.comparing(
             application -> Objects.requireNonNullElse(application.getMetadata().getCreationTimestamp(), ""));
     private static final Comparator<Application> OLDEST_FIRST = BY_AGE.thenComparing(
             application -> Objects.requireNonNullElse(application.getMetadata().getUid(), ""));
-    /** The order that routers use. */
+    /** The order that routers use among routes of equal {@link net.statemesh.api.route.Precedence}. */
     private static final Comparator<Application> OLDEST_ROUTE_FIRST =
             BY_AGE.thenComparing(application -> application.getMetadata().getName());
 
@@ -67,7 +68,7 @@ public final class Claims implements HostOwners {
         return ObjectServerNames.isReservedAgainst(project(asking), host);
     }
 
-    /** Routers choose the oldest application, regardless of which had the path before. */
+    /** The oldest application wins, regardless of which had the path before. */
     @Override
     public Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return all.stream()

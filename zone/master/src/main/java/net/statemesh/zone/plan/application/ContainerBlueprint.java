@@ -34,7 +34,6 @@ final class ContainerBlueprint {
      */
     private static final List<String> UNNEEDED_CAPABILITIES = List.of("NET_RAW", "MKNOD", "AUDIT_WRITE");
 
-    /** The period of the default readiness probe. */
     static final int DEFAULT_PROBE_PERIOD_SECONDS = 2;
 
     private final String host;
@@ -136,7 +135,7 @@ final class ContainerBlueprint {
                 .build();
     }
 
-    /** Defaults to a TCP probe of the first entrypoint port. */
+    /** Defaults to a TCP probe of the container's first port that an entrypoint uses, if any. */
     private @Nullable Probe readiness(ContainerSpec spec) {
         if (spec.readinessProbe() != null) {
             return probe(spec.readinessProbe());

@@ -15,7 +15,10 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
 
-/** Explains from a pod's status why it is not ready. */
+/**
+ * Explains from a pod's status why it cannot be scheduled, start or keep running. {@link Readiness} covers failing
+ * probes.
+ */
 public final class Diagnosis {
     private static final Set<String> PULL_FAILURES = Set.of(
             "ErrImagePull",

@@ -17,8 +17,9 @@ import net.statemesh.zone.plan.vm.MigrationPods;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how the guest of a virtual machine leaves a drained node. The two runners perform the migration without the master, which only
- * creates the target pod and deletes the pod that ends up without the guest.
+ * Decides how the guest of a virtual machine leaves a drained node. The two runners perform the migration without the
+ * master, which creates the target pod and deletes the pod that ends up without the guest. If migration is impossible,
+ * times out or keeps failing, the source is deleted and the guest restarts.
  */
 final class LiveMigration {
     static final int MAX_ATTEMPTS = 3;
@@ -33,7 +34,6 @@ final class LiveMigration {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
     private static final int MAX_MESSAGE_LENGTH = 500;
 
-    /** A pod to delete, and why. */
     record Ending(Replica replica, String reason, String why) {}
 
     private final Observation seen;

@@ -32,7 +32,10 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.files.FileSystemNames;
 import org.jspecify.annotations.Nullable;
 
-/** Converts an application's volumes, files, secrets and scratch folders to pod volumes, claims and a ConfigMap. */
+/**
+ * Converts an application's volumes, shared file systems, files, secrets and scratch folders to pod volumes, claims and
+ * a ConfigMap.
+ */
 public final class MountBlueprint {
     private static final int OCTAL = 8;
 

@@ -71,7 +71,9 @@ public record Observation(
                 List.of());
     }
 
-    /** Returns this observation with the release's spec. */
+    /**
+     * Returns this observation with the release's spec, but the current operational fields, such as the replica count.
+     */
     Observation at(Release release) {
         Application earlier = new Application();
         earlier.setMetadata(application.getMetadata());

@@ -10,7 +10,6 @@ public sealed interface ReleaseAction {
     /** Creates the release of an accepted spec. */
     record Keep(Release release) implements ReleaseAction {}
 
-    /** Writes a release's status. */
     record Report(Release release, ReleaseStatus status) implements ReleaseAction {}
 
     /** Restores the spec of {@code to}, because {@code from} failed. */

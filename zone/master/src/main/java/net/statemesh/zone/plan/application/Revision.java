@@ -16,8 +16,8 @@ import net.statemesh.api.application.Priority;
 /**
  * The hash that distinguishes the pods of different specs.
  *
- * <p>It covers the spec's pod fields rather than the generated pods, so upgrading the master replaces no replicas. The
- * replica count, entrypoints, strategy, stopped flag, drain time and progress deadline are excluded.
+ * <p>It covers the spec's pod fields rather than the generated pods, so upgrading the master replaces no replicas.
+ * Other fields, such as the replica count, entrypoints, access rules, schedules and stopped flag, are excluded.
  */
 public final class Revision {
     static final int LENGTH = 5;

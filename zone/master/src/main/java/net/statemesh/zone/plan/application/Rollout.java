@@ -18,11 +18,10 @@ import net.statemesh.api.application.UpdateStrategy;
  * <p>A rolling step removes old ready replicas while more than {@code desired} are ready, and old unready ones to free
  * a slot. It then creates new replicas up to the surge. It never leaves fewer ready replicas than the lesser of
  * {@code desired} and the number ready before, and never grows beyond {@code desired + SURGE} live ones. The steps
- * converge to exactly {@code desired} replicas of the wanted revision once those become ready. Until then, the old
- * ready ones stay.
+ * converge to exactly {@code desired} replicas of the wanted revision, and stall if those do not become ready.
  *
- * <p>A simultaneous step replaces all old revisions at once. Replicas on a draining node count as old, but are always
- * replaced by rolling steps.
+ * <p>A simultaneous step removes all old revisions at once, without these guarantees. Replicas of the wanted revision
+ * on a draining node count as old, but only rolling steps replace them.
  *
  * @param create how many replicas of the wanted revision to create
  */

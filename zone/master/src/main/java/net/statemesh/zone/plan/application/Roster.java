@@ -64,7 +64,8 @@ public final class Roster {
     }
 
     /**
-     * Returns the reason to delete the replica regardless of the spec: it has finished, or its node is gone or lost.
+     * Returns the reason to delete the replica regardless of the spec: it has finished and its pause is over, or its
+     * node is gone or lost. Callers handle dead nodes themselves.
      */
     public Optional<String> unfit(Replica replica) {
         boolean told = replica.state() == ReplicaState.STOPPING;

@@ -43,7 +43,7 @@ final class StatusSummary {
     private final long outdated;
 
     /**
-     * Describes the state after the plan is applied.
+     * The replica counts exclude the pods that the plan creates, drains or deletes.
      *
      * @param replicas all replicas before the plan's actions
      * @param leaving the UIDs that the plan drains or deletes

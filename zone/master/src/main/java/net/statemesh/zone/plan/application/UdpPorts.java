@@ -26,8 +26,9 @@ public final class UdpPorts {
     }
 
     /**
-     * Maps each entrypoint port to a zone port, or omits it if none is free. Existing allocations stay. The search
-     * starts at an offset derived from the application ID, so that a released port is rarely reused next.
+     * Maps each entrypoint port to a zone port, or omits it if none is free. Existing allocations stay while the zone
+     * offers their port. The search starts at an offset derived from the application ID, so that a released port is
+     * rarely reused next.
      *
      * @param closed the ports from {@link UdpPortUse#closedTo}
      */
@@ -49,7 +50,7 @@ public final class UdpPorts {
         return allotted;
     }
 
-    /** Returns a violation for each entrypoint without a port. */
+    /** Returns a violation for each entrypoint without a port, unless the zone has no UDP ports at all. */
     public static Stream<Violation> missing(Application application, ZoneSettings zone) {
         return wanted(application)
                 .filter(port -> !held(application).containsKey(port)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.traffic.TrafficReport;
 
-/** The last report of each router, with the time at which it was first seen. */
+/** The last report of each router, with the time at which it was first seen. Not thread-safe. */
 public final class RouterReports {
     /** After this silence, a router may have unreported requests. */
     static final long OVERDUE_MILLIS = 3 * TrafficReport.PERIOD.toMillis();

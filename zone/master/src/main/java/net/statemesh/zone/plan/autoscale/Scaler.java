@@ -12,9 +12,9 @@ import net.statemesh.api.traffic.TrafficReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides one application's replica count. It scales up immediately, scales down after fewer replicas have sufficed for
- * the whole calm window, and scales to zero after an idle period. Unobserved time, for example before a failover,
- * counts as neither calm nor idle.
+ * Decides one application's replica count. It scales up as soon as the averaged load exceeds the tolerance, scales down
+ * after fewer replicas have sufficed for the whole calm window, and scales to zero after an idle period if the spec
+ * allows it. Unobserved time, for example before a failover, counts as neither calm nor idle. Not thread-safe.
  */
 public final class Scaler {
     /** Load within this fraction above the target adds no replica, which prevents flapping. */

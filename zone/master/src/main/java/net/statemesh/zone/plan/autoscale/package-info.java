@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Pure autoscaling decisions. Times are milliseconds of a monotonic clock. */
+/** Autoscaling decisions, without I/O. Times in milliseconds come from a monotonic clock. */
 @NullMarked
 package net.statemesh.zone.plan.autoscale;
 

@@ -10,7 +10,10 @@ import net.statemesh.api.bucket.BucketKey;
 
 /** The names and the policies of a bucket on an external cluster, where all projects share one namespace. */
 public final class ExternalPolicies {
-    /** SeaweedFS rejects several exact action names, and reads {@code s3:GetObjectTagging} as a permission to write tags. */
+    /**
+     * SeaweedFS rejects several exact action names, and reads {@code s3:GetObjectTagging} as a permission to write
+     * tags.
+     */
     private static final List<String> READ = List.of("s3:Get*", "s3:List*");
 
     private static final List<String> WRITE = List.of(

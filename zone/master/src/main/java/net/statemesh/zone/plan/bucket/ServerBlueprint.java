@@ -109,12 +109,12 @@ public final class ServerBlueprint {
                 .build();
     }
 
-    /** Whether the master created this Application. */
+    /** Whether the Application has the object server's label, which a user can also write. */
     public static boolean isServer(Application application) {
         return Absent.map(application.getMetadata().getLabels()).containsKey(ObjectServerNames.LABEL);
     }
 
-    /** Whether routers have been told the hosts of a bucket. */
+    /** Whether the Application's status grants the hosts of a bucket. */
     public static boolean routes(Application application, String host, Bucket bucket) {
         return statusOf(application).hosts().containsAll(List.of(host, bucket.name() + "." + host));
     }

@@ -9,8 +9,9 @@ import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketSpec;
 
 /**
- * The buckets and keys of an object server, in the form of its admin API. The server identifies a bucket's data by {@code uid}. That is
- * the bucket's name here, so that a Bucket finds its objects in a restored volume, also in another zone.
+ * The buckets and keys of an object server, in the form of its admin API. The server identifies a bucket's data by
+ * {@code uid}. That is the bucket's name here, so that a Bucket finds its objects in a restored volume, also in another
+ * zone.
  */
 public record ServerDeclaration(
         long generation,

@@ -5,9 +5,13 @@ import net.statemesh.api.bucket.Bucket;
 
 /** What an object server must do with a bucket. */
 public enum Treatment {
-    /** The bucket serves requests. */
+    /**
+     * The bucket serves requests. So does a deleted one that still has objects, unless {@code deleteObjects} is set.
+     */
     SERVE,
-    /** The bucket is deleted and looks empty. It stops serving first, so that no upload can arrive before it is erased. */
+    /**
+     * The bucket is deleted and looks empty. It stops serving first, so that no upload can arrive before it is erased.
+     */
     CLOSE,
     /** The server erases the deleted bucket's data. */
     ERASE,

@@ -27,8 +27,8 @@ public final class VolumeGrowth {
     }
 
     /**
-     * Returns the size to request. It depends on the used space and not on the last request, so it stays the same while a resize is
-     * under way.
+     * Returns the size to request, to which the caller applies {@link #limitBytes}. It depends on the used space and
+     * not on the last request, so it stays the same while a resize is under way.
      *
      * @param provisionedBytes the claim's capacity, which bounds what a false report can cause
      */
@@ -44,8 +44,9 @@ public final class VolumeGrowth {
     }
 
     /**
-     * Returns the largest size that the buckets justify. The node that runs the server reports the used space and earns money for it,
-     * so quotas must bound the volume whatever it reports. The factor leaves space for metadata and for the headroom.
+     * Returns the largest size that the buckets justify. The node that runs the server reports the used space and earns
+     * money for it, so quotas must bound the volume whatever it reports. The factor leaves space for metadata and for
+     * the headroom.
      */
     public static long limitBytes(List<BucketSpec> buckets) {
         long quotaBytes = buckets.stream()

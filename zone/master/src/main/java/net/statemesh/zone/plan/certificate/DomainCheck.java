@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 /**
  * Compares a domain's DNS records with the records that the zone needs.
  *
- * @param proven whether a CNAME or TXT record names the target; an address proves nothing, because all projects share the routers
+ * @param proven whether a CNAME or TXT record names the target; an address proves nothing, because all projects
+ *     share the routers
  * @param missing one line for each record to add, change or remove
  */
 public record DomainCheck(boolean proven, List<String> missing) {
@@ -59,13 +60,18 @@ public record DomainCheck(boolean proven, List<String> missing) {
         return new DomainCheck(isAlias || hasProof, List.copyOf(missing));
     }
 
-    /** Whether an order can succeed. An unknown address does not prevent one: a CDN or a load balancer can forward the HTTP-01 challenge. */
+    /**
+     * Whether an order can succeed. The caller checks ownership. An unknown address does not prevent one: a CDN or a
+     * load balancer can forward the HTTP-01 challenge.
+     */
     public static boolean allowsOrder(Records found, Target target) {
         return (found.aliases().contains(target.host()) || !found.addresses().isEmpty())
                 && !forbidsIssuance(found, target);
     }
 
-    /** Advice for a domain whose addresses are all unknown, which means either a proxy or a previous hosting provider. */
+    /**
+     * Advice for a domain whose addresses are all unknown, which means either a proxy or a previous hosting provider.
+     */
     public static Optional<String> proxyAdvice(String domain, Records found, Target target) {
         if (!isProxied(found, target)) {
             return Optional.empty();

@@ -17,8 +17,9 @@ public record DomainClaim(List<String> hosts) {
     private static final int ID_CHARS = 12;
 
     /**
-     * The name that proves a domain for a whole project. It has two labels below the zone, so it never equals a generated host. It derives from the
-     * namespace's UID, so a record left behind by a deleted project proves nothing for a later project of the same name.
+     * The name that proves a domain for a whole project. It has two labels below the zone, so it never equals a
+     * generated host. It derives from the namespace's UID, so a record left behind by a deleted project proves nothing
+     * for a later project of the same name.
      */
     public static String projectHost(String namespaceUid, ZoneSettings zone) {
         String digest = UUID.nameUUIDFromBytes(namespaceUid.getBytes(StandardCharsets.UTF_8))
@@ -27,7 +28,8 @@ public record DomainClaim(List<String> hosts) {
     }
 
     /**
-     * The claim that the records prove. A CNAME record takes precedence over a TXT record, because it also decides where the traffic goes.
+     * The claim that the records prove. A CNAME record takes precedence over a TXT record, because it also decides
+     * where the traffic goes.
      *
      * @param claims in the order that breaks a tie
      */

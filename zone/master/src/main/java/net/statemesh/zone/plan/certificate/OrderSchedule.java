@@ -20,7 +20,10 @@ import java.util.Optional;
 public record OrderSchedule(int failures, Instant notBefore, Instant budgetFullAt, Map<String, Instant> retryAfter) {
     public static final OrderSchedule NEW = new OrderSchedule(0, Instant.EPOCH, Instant.EPOCH, Map.of());
 
-    /** All projects share one account, so one owner's retries must stay within Let's Encrypt's limit of five failed validations an hour. */
+    /**
+     * All projects share one account, so one owner's retries must stay within Let's Encrypt's limit of five failed
+     * validations an hour.
+     */
     private static final int BUDGET = 5;
 
     private static final Duration BUDGET_REFILL = Duration.ofMinutes(12);
@@ -72,12 +75,17 @@ public record OrderSchedule(int failures, Instant notBefore, Instant budgetFullA
         return new OrderSchedule(0, now.plus(AFTER_ISSUANCE), budgetFullAt, retryAfter);
     }
 
-    /** The administrator changed the ACME settings, so earlier results no longer predict the next one. Rate limits still apply. */
+    /**
+     * The administrator changed the ACME settings, so earlier results no longer predict the next one. Rate limits still
+     * apply.
+     */
     public OrderSchedule reconfigured() {
         return new OrderSchedule(0, Instant.EPOCH, Instant.EPOCH, retryAfter);
     }
 
-    /** The owner asked for a check or changed the DNS records. This shortens the backoff as far as the budget allows. */
+    /**
+     * The owner asked for a check or changed the DNS records. This shortens the backoff as far as the budget allows.
+     */
     public OrderSchedule retryRequested() {
         Instant allowed = budgetFullAt.minus(BUDGET_REFILL.multipliedBy(BUDGET - 1));
         return failures > 0 && allowed.isBefore(notBefore)

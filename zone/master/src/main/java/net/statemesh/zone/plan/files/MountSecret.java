@@ -65,7 +65,10 @@ public record MountSecret(Map<String, String> entries, String version) {
         return entries(fileSystem, bucket.url(), s3(bucket.region(), bucket.accessKey(), bucket.secretKey()), keys);
     }
 
-    /** Returns an entry without the byte order mark and the line end that {@code kubectl create secret --from-file} keeps. */
+    /**
+     * Returns an entry without the byte order mark and the line end that {@code kubectl create secret --from-file}
+     * keeps.
+     */
     static String line(Map<String, String> keys, String key) {
         return keys.getOrDefault(key, "").replaceAll("^\\x{FEFF}|[\\r\\n]+\\z", "");
     }

@@ -19,7 +19,10 @@ import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.files.ServicePod;
 
-/** Builds the Application of a file system. For existing objects, its only task is to check the bucket from inside the zone. */
+/**
+ * Builds the Application of a file system. For existing objects, its only task is to check the bucket from inside the
+ * zone.
+ */
 final class ServiceBlueprint {
     private static final ComputeResources RESOURCES = new ComputeResources(
             new ComputeResources.Amounts(new Quantity("50m"), new Quantity("256Mi")),

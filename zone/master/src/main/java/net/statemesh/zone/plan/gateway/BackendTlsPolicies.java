@@ -79,7 +79,8 @@ public final class BackendTlsPolicies {
     }
 
     /**
-     * The status with an entry for each of the zone's Gateways whose routes use a target of the policy. Entries of other controllers stay.
+     * The status with an entry for each of the zone's Gateways whose routes use a target of the policy. Entries of
+     * other controllers stay.
      *
      * @param isOwnGateway tests a {@code namespace/name}
      */

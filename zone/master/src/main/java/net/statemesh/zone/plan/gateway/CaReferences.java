@@ -17,7 +17,8 @@ final class CaReferences {
     private CaReferences() {}
 
     /**
-     * Returns the certificates in PEM form. Anything else in the ConfigMaps is left out, because the result is copied to the namespaces of routes.
+     * Returns the certificates in PEM form. Anything else in the ConfigMaps is left out, because the result is copied
+     * to the namespaces of routes.
      *
      * @throws Unsupported if there is no reference, or any of them cannot be resolved
      */

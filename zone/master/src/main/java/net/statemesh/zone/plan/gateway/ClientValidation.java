@@ -9,14 +9,17 @@ import java.util.regex.Pattern;
 
 /** Determines whether a listener requires client certificates. */
 final class ClientValidation {
-    /** Options of other implementations that ask for client authentication, such as Istio's {@code tls-terminate-mode: MUTUAL}. */
+    /**
+     * Options of other implementations that ask for client authentication, such as Istio's {@code tls-terminate-mode:
+     * MUTUAL}.
+     */
     private static final Pattern AUTHENTICATING_OPTION = Pattern.compile("(?i)mutual|mtls|client|verif|auth");
 
     private ClientValidation() {}
 
     /**
-     * Returns the CAs, in PEM form, of which clients need a certificate. The Gateway's default also applies to HTTP listeners, because routers
-     * serve their routes over HTTPS.
+     * Returns the CAs, in PEM form, of which clients need a certificate. The Gateway's default also applies to HTTP
+     * listeners, because routers serve their routes over HTTPS.
      *
      * @throws Unsupported if the listener asks for something that routers cannot enforce
      */

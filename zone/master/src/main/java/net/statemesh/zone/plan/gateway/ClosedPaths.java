@@ -46,7 +46,10 @@ public record ClosedPaths(String kind, String route) {
                 .toList();
     }
 
-    /** Adds the paths that {@code refused}, the route's own Ingress, would have restricted. Returns {@code carrier} if nothing changes. */
+    /**
+     * Adds the paths that {@code refused}, the route's own Ingress, would have restricted. Returns {@code carrier} if
+     * nothing changes.
+     */
     public <T extends HasMetadata> T addTo(T carrier, Ingress refused) {
         boolean isGuarded = IngressRules.rulesOf(refused)
                 .filter(rules -> rules.restrictsAccess())
@@ -123,7 +126,10 @@ public record ClosedPaths(String kind, String route) {
                 .map(mark -> new ClosedPaths(mark.group(1), mark.group(2)));
     }
 
-    /** Empty if the annotation is malformed. Its limits are not checked, so that closed paths that exceed them can be removed again. */
+    /**
+     * Empty if the annotation is malformed. Its limits are not checked, so that closed paths that exceed them can be
+     * removed again.
+     */
     private static Optional<List<Branch>> branches(HasMetadata carrier) {
         String text = Optional.ofNullable(carrier.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.BRANCHES))

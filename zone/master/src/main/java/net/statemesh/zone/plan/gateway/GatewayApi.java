@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names of the Gateway API. Its objects are read as JSON, so that one implementation handles HTTPRoute and GRPCRoute of every release. */
+/**
+ * Names of the Gateway API. Its objects are read as JSON, so that one implementation handles HTTPRoute and GRPCRoute of
+ * every release.
+ */
 public final class GatewayApi {
     public static final String GROUP = "gateway.networking.k8s.io";
     public static final String VERSION = "v1";
@@ -41,7 +44,9 @@ public final class GatewayApi {
         return entry.path("controllerName").asText().equals(CONTROLLER);
     }
 
-    /** Ignores the order, so that two controllers that each put their own entries last do not keep rewriting a status. */
+    /**
+     * Ignores the order, so that two controllers that each put their own entries last do not keep rewriting a status.
+     */
     static boolean haveSameItems(JsonNode list, JsonNode other) {
         return Set.copyOf(list.valueStream().toList())
                 .equals(Set.copyOf(other.valueStream().toList()));
@@ -62,7 +67,10 @@ public final class GatewayApi {
         });
     }
 
-    /** The Gateway that an item of a route's {@code parentRefs} names, as {@code namespace/name}; empty for another kind of parent. */
+    /**
+     * The Gateway that an item of a route's {@code parentRefs} names, as {@code namespace/name}; empty for another kind
+     * of parent.
+     */
     public static Optional<String> gatewayOf(JsonNode route, JsonNode parent) {
         return parent.path("group").asText(GROUP).equals(GROUP)
                         && parent.path("kind").asText(GATEWAY).equals(GATEWAY)

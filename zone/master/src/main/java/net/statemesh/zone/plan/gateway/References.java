@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Optional;
 
-/** The objects besides Gateways that the plan of a route depends on. Each default is a cluster that has no such object. */
+/**
+ * The objects besides Gateways that the plan of a route depends on. Each default is a cluster that has no such object.
+ */
 public interface References {
     References NONE = new References() {};
 

@@ -20,7 +20,10 @@ record RouteBackends(JsonNode route, References references) {
                 .flatMap(rule -> rule.path("backendRefs").valueStream());
     }
 
-    /** A reference that cannot be followed keeps its weight, so that its share of the requests fails instead of going to the others. */
+    /**
+     * A reference that cannot be followed keeps its weight, so that its share of the requests fails instead of going to
+     * the others.
+     */
     List<Branch.Backend> ofRule(JsonNode rule) {
         return rule.path("backendRefs")
                 .valueStream()

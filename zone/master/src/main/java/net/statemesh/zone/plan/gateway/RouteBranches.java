@@ -9,8 +9,9 @@ import java.util.Optional;
 import net.statemesh.api.ingress.Branch;
 
 /**
- * Translates the rules of an HTTPRoute or a GRPCRoute into branches (annotated paths) of an Ingress. A rule that routers cannot apply becomes refused branches.
- * Dropping it would send its requests to a broader rule, and the unsupported part may be the one that restricts access.
+ * Translates the rules of an HTTPRoute or a GRPCRoute into branches (annotated paths) of an Ingress. A rule that
+ * routers cannot apply becomes refused branches. Dropping it would send its requests to a broader rule, and the
+ * unsupported part may be the one that restricts access.
  *
  * @param problems one sentence for each refused rule
  */

@@ -12,7 +12,10 @@ import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the filters and timeouts of one rule into router rules. Throws IllegalArgumentException for what routers cannot do. */
+/**
+ * Translates the filters and timeouts of one rule into router rules. Throws IllegalArgumentException for what routers
+ * cannot do.
+ */
 final class RouteFilters {
     private static final int REDIRECT_STATUS = 302;
     private static final int CORS_MAX_AGE_SECONDS = 5;

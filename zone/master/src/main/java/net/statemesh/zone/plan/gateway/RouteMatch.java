@@ -9,8 +9,8 @@ import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.route.RequestMatch;
 
 /**
- * One item of a Gateway API rule's {@code matches}. The methods that describe it throw {@link Unsupported} if routers
- * cannot evaluate it.
+ * One item of a Gateway API rule's {@code matches}. {@link #place} and {@link #conditions} throw {@link Unsupported} if
+ * routers cannot evaluate it.
  */
 record RouteMatch(JsonNode match, boolean isGrpc) {
     private static final String EXACT = "Exact";
@@ -35,7 +35,9 @@ record RouteMatch(JsonNode match, boolean isGrpc) {
                 match.path("method").textValue(), exact(match.path("headers")), exact(match.path("queryParams")));
     }
 
-    /** A branch that fails at least every request that this match selects. What cannot be evaluated counts as matching. */
+    /**
+     * A branch that fails at least every request that this match selects. What cannot be evaluated counts as matching.
+     */
     Branch refused(String reason) {
         Place place;
         try {

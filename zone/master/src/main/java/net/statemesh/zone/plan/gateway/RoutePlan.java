@@ -120,7 +120,10 @@ public final class RoutePlan {
                 .findFirst();
     }
 
-    /** The Ingress that should exist, including the {@link ClosedPaths} that {@code present} carries. An Ingress that does not belong to a route is left as it is. */
+    /**
+     * The Ingress that should exist, including the {@link ClosedPaths} that {@code present} carries. An Ingress that
+     * does not belong to a route is left as it is.
+     */
     public Optional<Ingress> wanted(@Nullable Ingress present) {
         if (present != null && routeOf(present).isEmpty()) {
             return Optional.of(present);
@@ -143,7 +146,10 @@ public final class RoutePlan {
                 .build();
     }
 
-    /** Its rules have no paths, so a router that does not know the branches annotation serves nothing rather than too much. */
+    /**
+     * Its rules have no paths, so a router that does not know the branches annotation serves nothing rather than too
+     * much.
+     */
     private Ingress ingress(List<Branch> carried) {
         String kind = GatewayApi.kind(route);
         Map<String, String> annotations = new HashMap<>(Map.of(
@@ -172,7 +178,10 @@ public final class RoutePlan {
                 .build();
     }
 
-    /** One invalid host would make the API server refuse the Ingress for all hosts. If no host is valid, that refusal is the right result. */
+    /**
+     * One invalid host would make the API server refuse the Ingress for all hosts. If no host is valid, that refusal is
+     * the right result.
+     */
     private List<String> writableHosts() {
         List<String> valid = translation().hosts().stream()
                 .filter(host -> host.isEmpty()
@@ -183,7 +192,8 @@ public final class RoutePlan {
     }
 
     /**
-     * Returns the status, including other controllers' entries, or empty while the Ingress waits for its hosts.
+     * Returns the status, including other controllers' entries. It is empty while the Ingress waits for its hosts, and
+     * for a route that does not concern the zone.
      *
      * @param ingress the result of {@link #wanted}
      * @param services the namespace's Services by name
@@ -194,8 +204,8 @@ public final class RoutePlan {
     }
 
     /**
-     * The status after the API server has refused to write the Ingress. Empty if the status already says so for this generation, because a cause
-     * whose text varies would otherwise be written in an endless loop.
+     * The status after the API server has refused to write the Ingress. Empty if the status already says so for this
+     * generation, because a cause whose text varies would otherwise be written in an endless loop.
      */
     public Optional<JsonNode> statusAfterRefusal(
             String cause, Function<String, @Nullable Service> services, Instant now) {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Predicate;
 
 /**
- * A {@code RequestRedirect} filter. Routers redirect all plain HTTP to HTTPS and serve every route over HTTPS, so a filter that was written for
- * an HTTP listener needs care.
+ * A {@code RequestRedirect} filter. Routers redirect all plain HTTP to HTTPS and serve every route over HTTPS, so a
+ * filter that was written for an HTTP listener needs care.
  *
  * @param path the target path, or the matched path if the filter keeps it
  * @param httpsPort the zone's port, which stands for the port of every HTTPS listener
@@ -32,7 +32,8 @@ record RouteRedirect(JsonNode filter, String matchedPath, String path, int https
     }
 
     /**
-     * Whether the redirect must not apply to HTTPS requests for a host, because it would loop or hide the host's real route.
+     * Whether the redirect must not apply to HTTPS requests for a host, because it would loop or hide the host's real
+     * route.
      *
      * @param isPlainOnly whether the route is attached to HTTP listeners only
      * @param hasHttpsRoute tests whether a route serves a host on an HTTPS listener

@@ -21,7 +21,8 @@ import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts and paths (branches) of the Ingress for a Gateway API route. Whatever prevents the route or one of its rules from being served, its paths stay and return 500.
+ * The hosts and paths (branches) of the Ingress for a Gateway API route. If the route or one of its rules is refused,
+ * its paths stay and return 500. {@link #unattached} has the exceptions.
  *
  * @param hosts an empty host stands for a generated name
  * @param rules the value of {@link Annotations#RULES}
@@ -29,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 record RouteTranslation(
         List<String> hosts, List<Branch> branches, @Nullable String rules, List<String> problems) {
-    /** The API server accepts 256 KiB of annotations. Each annotation is limited in characters, which can take three bytes. */
+    /**
+     * The API server accepts 256 KiB of annotations. Each annotation is limited in characters, which can take three
+     * bytes.
+     */
     private static final int MAX_ANNOTATION_BYTES = 128 << 10;
 
     /** @param hasHttpsRoute tests whether a route of the namespace serves a host on an HTTPS listener */
@@ -59,7 +63,10 @@ record RouteTranslation(
         return branches.stream().anyMatch(branch -> branch.refused() == null);
     }
 
-    /** Every branch applies to every host, so a host is left out if it needs no branch, and a branch if any remaining host must not have it. */
+    /**
+     * Every branch applies to every host, so a host is left out if it needs no branch, and a branch if any remaining
+     * host must not have it.
+     */
     private static RouteTranslation withoutRedundantRedirects(
             List<String> attached, RouteBranches written, boolean isPlainOnly, Predicate<String> hasHttpsRoute) {
         record Check(boolean isPlainOnly, Predicate<String> hasHttpsRoute) {
@@ -81,8 +88,9 @@ record RouteTranslation(
     }
 
     /**
-     * A route that no listener takes keeps its paths on the hosts that it names. It displaces another route at the same path only if it may have
-     * restricted access. Without any of the zone's Gateways as a parent, only {@link Annotations#RULES} shows that it is meant for the zone.
+     * A route that no listener accepts keeps its paths, except redirects, on the non-wildcard hosts that it names. It
+     * displaces another route at the same path only if it may have restricted access. Without any of the zone's
+     * Gateways as a parent, it keeps them only if it has {@link Annotations#RULES}.
      */
     private static RouteTranslation unattached(JsonNode route, Collection<Attachment> parents, RouteBranches written) {
         boolean isAnnotated = annotation(route).isPresent();
@@ -131,7 +139,10 @@ record RouteTranslation(
         }
     }
 
-    /** Adds the rules of the whole route. Throws IllegalArgumentException if the result exceeds the limits of an Ingress. */
+    /**
+     * Adds the rules of the whole route. Throws IllegalArgumentException if the result exceeds the limits of an
+     * Ingress.
+     */
     private RouteTranslation within(@Nullable String commonRules) {
         if (hosts.size() * branches.size() > IngressRules.MAX_PATHS) {
             throw new IllegalArgumentException("the route has " + branches.size() + " matches on " + hosts.size()
@@ -152,7 +163,10 @@ record RouteTranslation(
                 route.at("/metadata/annotations").path(Annotations.RULES).textValue());
     }
 
-    /** The annotation, plus the client certificates that any listener requires: all listeners share one port, so the strictest decides. */
+    /**
+     * The annotation, plus the client certificates that any listener requires: all listeners share one port, so the
+     * strictest decides.
+     */
     private static @Nullable String rules(JsonNode route, List<Attachment.Listener> listeners, References references) {
         List<String> authorities = listeners.stream()
                 .flatMap(listener -> ClientValidation.of(listener.gateway(), listener.spec(), references).stream())

@@ -13,8 +13,9 @@ import net.statemesh.api.history.HistorySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges Events into a history. Merging is idempotent and ignores order: each Event counts once, with its highest
- * count. If there are too many entries, older ones with the same reason and actor are folded together.
+ * Merges Events into a history. Each Event has one entry, with its highest count, regardless of order and repetition.
+ * If there are too many entries, older ones with the same reason and actor are folded together, or else dropped. Those
+ * lose their Event's identity, so unknown Events up to their time are ignored.
  */
 public final class Chronicle {
     /** How long an entry is kept after its last occurrence. */

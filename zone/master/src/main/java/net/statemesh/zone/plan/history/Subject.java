@@ -27,7 +27,8 @@ public record Subject(String namespace, String kind, String name) {
     private static final Pattern REPLICA = Pattern.compile("(.+)-[a-z0-9]{5}-[a-z2-7]{5}-[a-z0-9]+");
 
     /**
-     * Returns an Event's subject. A replica's Events belong to its application, even after the pod is gone.
+     * Returns an Event's subject. A replica's Events belong to its application, even after the pod is gone. The caller
+     * resolves workloads.
      *
      * @param applicationOfPod maps a pod name in the Event's namespace to its application, if known
      */

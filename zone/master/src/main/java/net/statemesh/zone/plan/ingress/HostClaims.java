@@ -25,7 +25,8 @@ import net.statemesh.api.route.RequestMatch;
 
 /**
  * Decides which project owns a host: its current holder, or else the one whose generated name it is, or else the oldest
- * claimant. If an application and an Ingress both hold it, the application wins, as in the routers.
+ * claimant. Claims to another project's bucket host are ignored. If an application and an Ingress both hold it, the
+ * application wins, as in the routers.
  *
  * @param ingresses the Ingresses of the zone's class
  * @param domains the custom domains of all projects
@@ -62,7 +63,7 @@ public record HostClaims(
 
     private record Claim(HasMetadata by, Strength strength) {}
 
-    /** The order that routers use. */
+    /** The order that routers use among objects of one kind. */
     static final Comparator<HasMetadata> OLDEST_FIRST = Comparator.<HasMetadata, String>comparing(
                     object -> Objects.requireNonNullElse(object.getMetadata().getCreationTimestamp(), ""))
             .thenComparing(object -> object.getMetadata().getNamespace())
@@ -119,7 +120,10 @@ public record HostClaims(
         return application.getSpec() == null ? Stream.empty() : application.getSpec().entrypoints().stream();
     }
 
-    /** The object of the same project that takes the requests for this path. Routers decide by {@link Precedence}, then prefer applications, then by age. */
+    /**
+     * Returns an object of the same project that wins this path from the Ingress, if any. Routers decide by
+     * {@link Precedence}, then prefer applications, then by age.
+     */
     Optional<HasMetadata> before(Ingress ingress, IngressPath path) {
         String project = ingress.getMetadata().getNamespace();
         // A domain also serves the routes of its application's generated host.

@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class Election {
     /** The caller's next action. */
     public sealed interface Step {
-        /** Sleeps. */
         record Rest(long nanos) implements Step {}
 
-        /** Reads the Lease. */
         record Read() implements Step {}
 
         /** Updates the Lease at the record's version, or creates it if the version is empty. */

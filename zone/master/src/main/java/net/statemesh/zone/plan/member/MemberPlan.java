@@ -16,14 +16,13 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.NodeLife;
 
 /**
- * Plans one health member pod for each node that has a kubelet instead of StateMesh's agent. A new image rolls out one
- * node at a time, after the previous member sends heartbeats again, so a bad image breaks only one member.
+ * Plans one health member pod for each node that has a kubelet instead of StateMesh's agent. A new image replaces
+ * working members one at a time, after the previous one sends heartbeats again, so a bad image breaks only one.
  */
 public final class MemberPlan {
     /** The minimum age at which a finished pod is replaced, which avoids a tight loop with its kubelet. */
     public static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /** An action on a member pod. */
     public sealed interface Step {
         /** Creates the pod with its service account and RoleBinding. */
         record Place(Pod pod) implements Step {}

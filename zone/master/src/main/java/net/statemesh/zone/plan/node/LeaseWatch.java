@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long nodes have not renewed their Leases. It uses the master's clock at the time a renewal is seen, so
- * the nodes' clocks may be wrong. A node counts as reporting only after its renewal time was seen to change. Silence
- * counts only while the master observes without a gap, so a restart, an API outage or a suspend resets it. Not
- * thread-safe.
+ * the nodes' clocks may be wrong. A node counts as reporting only after its renewal time was seen to change. The caller
+ * detects gaps in observation, such as an API outage or a suspend, and calls {@link #startAnew}. Not thread-safe.
  */
 public final class LeaseWatch {
     public static final Duration SILENT_AFTER = Duration.ofSeconds(40);
@@ -45,7 +44,7 @@ public final class LeaseWatch {
         }
     }
 
-    /** Restarts all timers after a gap in observation. */
+    /** Restarts all timers. */
     public void startAnew(long nowNanos) {
         seen.replaceAll((node, before) -> new Seen(before.renewal(), nowNanos, false, before.renewals()));
     }

@@ -15,7 +15,8 @@ import net.statemesh.api.price.Reservation;
 
 /**
  * Drops {@code NET_RAW} from each container, and gives it a memory limit and a limit on the node's disk if it sets
- * none. A LimitRange cannot do this, because its fixed default makes a pod with a larger request invalid.
+ * none. Only dedicated clusters use this. A LimitRange cannot do it, because its fixed default makes a pod with a
+ * larger request invalid.
  */
 public final class PodDefaults {
     private static final String MEMORY = "memory";
@@ -27,7 +28,10 @@ public final class PodDefaults {
 
     private PodDefaults() {}
 
-    /** Returns a copy of a new pod. The kubelet counts {@code emptyDir} volumes against the disk limit, so their sizes are added to it. */
+    /**
+     * Returns a copy of a new pod. The kubelet counts {@code emptyDir} volumes against the disk limit, so their sizes
+     * are added to it.
+     */
     public static Pod applyTo(Pod pod) {
         Pod limited = pod.edit().build();
         PodSpec spec = limited.getSpec();

@@ -114,7 +114,7 @@ public final class ProjectObjects {
         return name.equals(SystemNames.DEFAULT_PROJECT) ? Map.of(Labels.PROJECT, name) : Map.of();
     }
 
-    /** Returns empty if the project has no limits. */
+    /** Returns empty if the project has no limit that a ResourceQuota enforces. */
     public Optional<ResourceQuota> resourceQuota() {
         ProjectQuota quota = spec.quota();
         Map<String, Quantity> hard = new LinkedHashMap<>(selfService ? ObjectCounts.limits() : Map.of());
@@ -155,7 +155,10 @@ public final class ProjectObjects {
         return NAME + ":" + name;
     }
 
-    /** Lets the console remove a member who leaves, because viewers and developers cannot delete bindings. Empty without members. */
+    /**
+     * Lets the console remove a member who leaves, because viewers and developers cannot delete bindings. Empty without
+     * members.
+     */
     public Optional<RoleBinding> consoleBinding() {
         if (members.isEmpty()) {
             return Optional.empty();
@@ -169,7 +172,10 @@ public final class ProjectObjects {
                 .build());
     }
 
-    /** Projects are cluster-scoped, so members need a ClusterRole to read this one. Empty when the project has none. */
+    /**
+     * Projects are cluster-scoped, so the owner and members need a ClusterRole to read this one. Empty if it has
+     * neither.
+     */
     public Optional<ClusterRole> readerRole() {
         return readers()
                 .map(_ -> new ClusterRoleBuilder()
@@ -201,7 +207,10 @@ public final class ProjectObjects {
                 .filter(all -> !all.isEmpty());
     }
 
-    /** The owner is a user whom the cluster authenticates by that name, or the user whom {@code statemesh users add} created with it. */
+    /**
+     * The owner is a user whom the cluster authenticates by that name, or the user whom {@code statemesh users add}
+     * created with it.
+     */
     private static List<Subject> subjects(String owner) {
         Subject user = new Subject(RBAC, "User", owner, null);
         String account = UserNames.canonical(owner);

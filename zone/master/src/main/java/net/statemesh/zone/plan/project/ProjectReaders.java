@@ -13,7 +13,10 @@ import net.statemesh.api.access.UserNames;
 public final class ProjectReaders {
     private ProjectReaders() {}
 
-    /** Owners write these bindings, so only a valid user name in the label counts, and only up to the limit. Subjects could name any group. */
+    /**
+     * Owners write these bindings, so only a valid user name in the label counts, and only up to the limit. Subjects
+     * could name any group.
+     */
     public static List<String> members(Collection<RoleBinding> memberBindings) {
         return memberBindings.stream()
                 .filter(binding -> ProjectRole.ofClusterRole(

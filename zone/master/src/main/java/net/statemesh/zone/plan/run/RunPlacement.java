@@ -22,14 +22,14 @@ import net.statemesh.api.run.Run;
 import net.statemesh.zone.plan.application.MountBlueprint;
 
 /**
- * Decides where the pod of a run goes when it mounts volumes. A volume is attached to one node at a time, so the run has to join the pod
- * that already uses it.
+ * Decides where the pod of a run goes when it mounts volumes. A volume is attached to one node at a time, so the run
+ * has to join the pod that already uses it.
  */
 public sealed interface RunPlacement {
     /** How long a run waits for another user of its volume to be scheduled. One that takes longer may never be. */
     Duration SCHEDULING_WAIT = Duration.ofSeconds(10);
 
-    /** No other pod uses its volumes. */
+    /** No other pod uses its volumes on a reporting node, or is about to get a node. */
     record Anywhere() implements RunPlacement {}
 
     /** It must run on this node. */

@@ -9,7 +9,6 @@ import net.statemesh.api.run.RunStatus;
  * @param status the status after the step
  */
 public record RunPlan(Step step, RunStatus status) {
-    /** The action on the run's pod. */
     public enum Step {
         NOTHING,
         CREATE,

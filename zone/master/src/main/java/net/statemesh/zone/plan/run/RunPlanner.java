@@ -25,7 +25,10 @@ import net.statemesh.zone.plan.application.LastWords;
 import net.statemesh.zone.plan.run.RunPlan.Step;
 import org.jspecify.annotations.Nullable;
 
-/** Plans a run's next step. A run never gets a second pod, because the first may have done part of the work. */
+/**
+ * Plans a run's next step. Once its status names a pod, a run never gets a second one, because the first may have done
+ * part of the work.
+ */
 public final class RunPlanner {
     /** How long a registry, Secret or release may be unavailable. */
     static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The pod of a run, or why it cannot have one. */
 public sealed interface RunPod {
-    /** A readiness gate that is never set: the pod carries its application's label for network policies, but must receive no requests. */
+    /**
+     * A readiness gate that is never set: the pod carries its application's label for network policies, but must
+     * receive no requests.
+     */
     String NEVER_READY = ApiGroup.GROUP + "/serves";
 
     record Possible(Pod pod) implements RunPod {}

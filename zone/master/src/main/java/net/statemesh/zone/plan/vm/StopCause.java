@@ -18,7 +18,8 @@ import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VirtualMachine;
 
 /**
- * Why the master has set {@code spec.stopped}. It is stored in annotations, so that one write records the stop and its cause.
+ * Why the master has set {@code spec.stopped}. It is stored in annotations, so that one write records the stop and its
+ * cause.
  *
  * @param emptyClaims the claims of a pod that rejected its input before any of them held a disk
  */

@@ -21,7 +21,8 @@ import net.statemesh.api.vm.VmSpec;
 /**
  * Builds the Application that runs a virtual machine.
  *
- * @param importOnly whether the pod only copies a registry image to the root disk. Later pods then do not need that image.
+ * @param importOnly whether the pod only copies a registry image to the root disk. Later pods then do not need that
+ *     image.
  */
 record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, boolean importOnly) {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -122,7 +122,9 @@ public record VmPlanner(
                 .findFirst();
     }
 
-    /** It is not known yet whether the change restarts a running guest, so its status stays at the previous generation. */
+    /**
+     * It is not known yet whether the change restarts a running guest, so its status stays at the previous generation.
+     */
     private VmStep whileUnobserved() {
         if (machine.getSpec().stopped()) {
             return report(VmStatus.Phase.STOPPING, null, null);
@@ -209,7 +211,7 @@ public record VmPlanner(
 
     private VmStep.Report report(
             VmStatus.Phase phase, @Nullable String reason, @Nullable String message, boolean imported) {
-        // Replicas with a problem, such as the one on a lost node, come first.
+        // Unready replicas, such as the one on a lost node, are listed first, so take the last.
         Optional<ReplicaStatus> replica =
                 observed().replicaStatuses().reversed().stream().findFirst();
         return new VmStep.Report(new VmStatus(

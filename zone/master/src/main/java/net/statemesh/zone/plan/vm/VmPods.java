@@ -21,7 +21,10 @@ public final class VmPods {
         return Absent.map(application.getMetadata().getLabels()).containsKey(VirtualMachine.LABEL);
     }
 
-    /** Removes all privileges and requests the KVM device. The pod of any other application is returned unchanged. */
+    /**
+     * Removes all privileges, and requests the KVM device if the machine uses it. The pod of any other application is
+     * returned unchanged.
+     */
     public static PodSpec adapt(Application application, PodSpec pod) {
         if (!isMachine(application)) {
             return pod;
@@ -61,7 +64,10 @@ public final class VmPods {
         }
     }
 
-    /** Whether the claim and its volume were both made for this machine. A new claim can also get the volume of an earlier one. */
+    /**
+     * Whether the claim and its volume were both made for this machine. A new claim can also get the volume of an
+     * earlier one.
+     */
     public static boolean isCreatedFor(VirtualMachine machine, PersistentVolumeClaim claim) {
         return machine.getMetadata()
                         .getUid()

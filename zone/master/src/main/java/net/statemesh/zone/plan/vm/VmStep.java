@@ -10,7 +10,9 @@ public sealed interface VmStep {
     /** Creates or updates the Application. */
     record Apply(ApplicationSpec spec) implements VmStep {}
 
-    /** Sets {@code spec.stopped}, and a new restart nonce so that a later start cannot reuse the pod that has exited. */
+    /**
+     * Sets {@code spec.stopped}, and a new restart nonce so that a later start cannot reuse the pod that has exited.
+     */
     record Stop(StopCause cause, String restartNonce) implements VmStep {}
 
     /** Removes the cause of the previous stop from a machine that was started again. */

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Translates a VirtualMachine into an Application, and the state of that Application back. Start with {@link net.statemesh.zone.plan.vm.VmPlanner}. */
+/**
+ * Translates a VirtualMachine into an Application, and the state of that Application back. Start with
+ * {@link net.statemesh.zone.plan.vm.VmPlanner}.
+ */
 @NullMarked
 package net.statemesh.zone.plan.vm;
 

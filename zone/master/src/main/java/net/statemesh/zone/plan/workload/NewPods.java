@@ -27,7 +27,10 @@ import net.statemesh.zone.plan.LabelSelectors;
 import net.statemesh.zone.plan.application.MountBlueprint;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 
-/** Creates a workload's pods from its template. In a project, they are restricted like an application's replicas. */
+/**
+ * Plans a workload's new pods from its template. It refuses pods with reserved labels or that the selector does not
+ * match. In a project, it applies the bandwidth and priority caps, and keeps pods from bypassing the scheduler.
+ */
 public final class NewPods {
     private static final int SUFFIX_LENGTH = 5;
     /** Reserved labels, which routers, network policies and the scheduler trust. */
@@ -148,7 +151,6 @@ public final class NewPods {
                                 + new TreeMap<>(Metadata.labels(pod)) + "; select by the template's own labels");
     }
 
-    /** Applies the project's bandwidth and priority caps, and keeps the pod from bypassing the scheduler. */
     private static void confine(Pod pod, ProjectSpec project) {
         pod.setMetadata(ProjectBandwidth.held(pod, project)
                 .getMetadata()

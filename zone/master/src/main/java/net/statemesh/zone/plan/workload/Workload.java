@@ -26,7 +26,10 @@ import net.statemesh.zone.plan.workload.job.JobPlanner;
 import net.statemesh.zone.plan.workload.scaling.BudgetPlanner;
 import net.statemesh.zone.plan.workload.stateful.StatefulSetPlanner;
 
-/** The kinds that have a planner, with the other kinds that each planner reads. */
+/**
+ * The kinds that are planned from a {@link Scene} alone, which excludes HorizontalPodAutoscalers. A planner may read
+ * more kinds than {@link #reliesOn} lists, such as Nodes.
+ */
 public enum Workload {
     DEPLOYMENT(Deployment.class, DeploymentPlanner::plan, List.of(ReplicaSet.class, Pod.class)),
     REPLICA_SET(ReplicaSet.class, ReplicaSetPlanner::plan, List.of(Pod.class)),

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /**
  * One step of a plan. Steps run in order and stop at the first failure, so each may rely on the earlier ones. A step
- * fails if its object has changed since it was seen.
+ * fails if its object has changed since it was seen, except with {@link Manner#AFTER_A_CHANGE}.
  */
 public sealed interface Write {
     /** Creates an object, and fails if its name is taken. */
@@ -20,7 +20,6 @@ public sealed interface Write {
     /** Sets the number of replicas through the subresource {@code scale}. */
     record Resize(HasMetadata seen, int replicas) implements Write {}
 
-    /** Deletes an object and, in the background, its dependents. */
     record Delete(HasMetadata seen, Manner manner) implements Write {}
 
     /** Checks with the API server that the object is unchanged. */
@@ -29,9 +28,8 @@ public sealed interface Write {
     /** Records an Event about the previous step, or once about a lasting state. */
     record Tell(Note note) implements Write {}
 
-    /** How an object is deleted. */
     enum Manner {
-        /** With the object's own grace period. */
+        /** With the object's own grace period. Its dependents follow in the background. */
         GRACEFULLY,
         /** Gracefully, but checking only the UID, because an earlier step changed the object. */
         AFTER_A_CHANGE,

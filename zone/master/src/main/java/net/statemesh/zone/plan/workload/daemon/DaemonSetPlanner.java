@@ -35,8 +35,8 @@ import net.statemesh.zone.plan.workload.WorkloadPlan;
 import net.statemesh.zone.scheduler.Suitability;
 
 /**
- * Plans a DaemonSet. Each pod is pinned to its node but still passes the scheduler, and stays if the node is cordoned,
- * drained or unreachable.
+ * Plans a DaemonSet. Each pod is pinned to its node but still passes the scheduler. It stays if the node is cordoned,
+ * drained or unreachable, and is deleted if the node is lost, gone or unsuitable.
  */
 public final class DaemonSetPlanner {
     private static final List<Toleration> TOLERATIONS = Stream.of(
@@ -95,7 +95,6 @@ public final class DaemonSetPlanner {
         return plan;
     }
 
-    /** First deletes the unfit pods: finished ones, and those on gone or lost nodes. */
     private void decide() {
         pods.endUnfit();
         survey();

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains the pods of a ReplicaSet or ReplicationController, by the same rules as an application's replicas. A pod on
- * a draining node ({@code isLeaving}) is replaced before it is deleted, unless the two must not overlap.
+ * a draining node ({@code isLeaving}) is replaced before it is deleted. With a volume claim, the Recreate strategy or
+ * an exhausted quota, it is evicted first.
  */
 final class Replication {
     /**
@@ -118,7 +119,6 @@ final class Replication {
         return false;
     }
 
-    /** Returns the pods that count towards the desired number. */
     private List<Replica> holding() {
         return pods.all().stream().filter(pods::holdsItsPlace).toList();
     }

@@ -27,8 +27,9 @@ import net.statemesh.zone.plan.workload.WorkloadReason;
 import net.statemesh.zone.plan.workload.Write;
 
 /**
- * Plans a Job. The status is written first, so that it accounts for every pod that later writes change. A pod is
- * tracked while it has the finalizer that keeps it until it is counted.
+ * Plans a Job. Adoptions and failing the pods of lost nodes take a pass of their own. Otherwise the status is written
+ * first, so that it accounts for every pod that later writes change. A pod is tracked while it has the finalizer that
+ * keeps it until it is counted.
  */
 public final class JobPlanner {
     private static final String SUSPENDED = "Suspended";
