@@ -15,9 +15,9 @@ import net.statemesh.health.protocol.Sighting;
  * The failure detector, which maintains each node's {@link Standing}.
  *
  * <p>A node becomes a suspect when its silence exceeds both a minimum and a phi threshold. Unless a peer has just
- * reached it, a {@link ProbeRound} asks its neighbours to probe it. It is declared dead only if no witness reaches it
- * and at least half of the live nodes were recently reached. Otherwise the master's own network may have failed, so
- * death verdicts are withheld.
+ * reached it, a {@link ProbeRound} asks its neighbours to probe it. It is declared dead only if some witness reports
+ * and none reaches it. Death verdicts are withheld unless at least half of the live nodes were recently reached,
+ * because the master's own network may have failed.
  *
  * <p>Witnesses that reach the agent, or only the machine, lead to {@code LINK_CUT} or {@code AGENT_AWAY} after a grace
  * period. Only direct heartbeats make a node {@code ALIVE}.

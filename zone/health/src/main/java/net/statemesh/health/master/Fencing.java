@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines when a dead node has certainly released its exclusive resources. In every group that may grant its lease,
- * so many watchers must have stopped granting that the rest and the node are not a majority. Then the last lease must
- * expire. A watcher has stopped once it confirms an assignment without the node, or is itself fenced. Not thread-safe.
+ * so many watchers must have stopped granting that the rest and the node are not a majority. That is impossible with
+ * fewer than two watchers. Then the last lease, including one from a master, must expire. A watcher has stopped once it
+ * confirms an assignment without the node, or is itself fenced. Not thread-safe.
  */
 final class Fencing {
     private static final long NEVER = Long.MAX_VALUE;

@@ -8,9 +8,9 @@ import java.util.Map;
 import net.statemesh.health.protocol.Timing;
 
 /**
- * This node's lease. It is held while the master, or a majority of the node and its watchers, grants it. A grant counts
- * from the time of the request, so it expires on the node before the grantor assumes so. It is not held initially. Not
- * thread-safe.
+ * This node's lease. It is held while the master, or a majority of the node and its watchers, grants it, and for a
+ * limited time after the watchers change. A grant counts from the time of the request, so it expires on the node before
+ * the grantor assumes so. It is not held initially. Not thread-safe.
  */
 final class NodeLease {
     private final SendTimes toMaster = new SendTimes();

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's place among the watchers. Nodes read it from the API, so their view of the API is at least as recent.
+ * A node's watchers and the nodes that it watches. It comes through the API, so a node that uses it has seen the API at
+ * least up to its publication.
  *
  * @param version increases across the zone; 0 means none
  * @param watchers the nodes that grant this node's lease
- * @param watched the nodes that this node watches
  */
 public record Assignment(long version, List<Integer> watchers, List<Watched> watched) {
     public static final Assignment NONE = new Assignment(0, List.of(), List.of());

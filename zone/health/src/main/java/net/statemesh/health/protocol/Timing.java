@@ -18,7 +18,7 @@ public final class Timing {
     /** The minimum silence of a suspect, and the maximum age of a fresh heartbeat. */
     public static final int SILENCE_MILLIS = 600;
 
-    /** The maximum number of witnesses asked at once. */
+    /** The number of witnesses that a round asks, not counting late or silent ones. */
     public static final int WITNESSES = 6;
     /** The reports required for a death verdict, if that many witnesses are available. */
     public static final int TESTIMONIES = 2;
@@ -49,7 +49,7 @@ public final class Timing {
     /** The wait until a lease has certainly expired: its duration, twice the drift, and clock granularity. */
     public static final int LEASE_OVER_MILLIS = LEASE_MILLIS + 2 * LEASE_MILLIS * DRIFT_PER_MILLE / 1_000 + 100;
 
-    /** The number of watchers per node. */
+    /** The number of watchers per node, if the zone has enough nodes. */
     public static final int WATCHERS = 4;
 
     /** A node whose shortest recent round trip to the master takes this long is reached over a WAN. */
@@ -61,7 +61,10 @@ public final class Timing {
 
     private Timing() {}
 
-    /** Returns how much longer than {@link #SILENCE_MILLIS} a node may be silent. Restoring a tunnel takes up to two round trips. */
+    /**
+     * Returns how much longer than {@link #SILENCE_MILLIS} a node may be silent. Restoring a tunnel takes up to two
+     * round trips.
+     */
     public static int wanAllowanceMillis(int roundTripMillis) {
         return roundTripMillis < WAN_ROUND_TRIP_MILLIS
                 ? 0
