@@ -24,9 +24,9 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /**
- * Resolves the cluster DNS names of one zone. A name without records gets NXDOMAIN even if names exist below it,
- * because an empty response makes some resolvers (musl) skip their remaining search domains. Thread-safe. The caller
- * validates the query's opcode and class.
+ * Resolves the cluster DNS names of one zone. A name without records of any type gets NXDOMAIN even if names exist
+ * below it, because an empty response makes some resolvers (musl) skip their remaining search domains. Thread-safe. The
+ * caller validates the query's opcode and class.
  */
 public final class Authority {
     public static final String DOMAIN = "cluster.local";

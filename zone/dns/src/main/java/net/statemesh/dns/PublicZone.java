@@ -45,7 +45,7 @@ public record PublicZone(
     private static final long LONG_TTL_SECONDS = 3600;
     /** Can be long: under the wildcard, only a record type can be missing. */
     private static final long NEGATIVE_TTL_SECONDS = 300;
-    /** Keeps a response within the smallest datagram. */
+    /** Limits answers of every type, so that addresses fit the smallest datagram. */
     private static final int MAX_ADDRESSES = 8;
 
     private static final String PROOF = "_acme-challenge";

@@ -59,8 +59,8 @@ public final class Replies {
     }
 
     /**
-     * Encodes a response in at most {@code maxBytes}. A truncated response has the TC flag and keeps as many records as
-     * fit, because older resolvers (musl before 1.2.4) never retry over TCP.
+     * Encodes a response in at most {@code maxBytes}. A truncated response has the TC flag and keeps as many answer
+     * records as fit, because older resolvers (musl before 1.2.4) never retry over TCP.
      */
     public static byte[] wire(Message reply, int maxBytes) {
         byte[] whole = reply.toWire();

@@ -24,7 +24,10 @@ public record ServiceNames(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Returns the namespace under which the Services of a project in another zone are known. No local namespace has a dot. */
+    /**
+     * Returns the namespace under which the Services of a project in another zone are known. No local namespace has a
+     * dot.
+     */
     public static String remoteNamespace(String zone, String project) {
         return project + '.' + zone;
     }
