@@ -20,7 +20,10 @@ import net.statemesh.node.cri.wire.PodSandboxMetadata;
 import net.statemesh.node.naming.PodNames;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the CRI configuration of a pod's sandbox. Admission has already checked sysctls and privileges. */
+/**
+ * Builds the CRI configuration of a pod's sandbox. Sysctls and privileges are passed on unchecked; admission restricts
+ * them outside the system namespace.
+ */
 public final class SandboxConfigs {
     /** The kernel's limit; see sethostname(2). */
     private static final int MAX_HOST_NAME = 64;

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a container's CRI security context. The runtime's default seccomp profile applies unless the pod selects
- * {@code Unconfined}. Only {@code runAsNonRoot} is checked here; admission has already rejected forbidden privileges.
+ * {@code Unconfined}. Only {@code runAsNonRoot} is checked here; admission restricts privileges outside the system
+ * namespace.
  */
 final class SecurityContexts {
     private static final List<String> MASKED_PATHS = List.of(

@@ -49,10 +49,15 @@ public interface ContainerRuntime {
 
     void startContainer(String containerId);
 
-    /** Sends SIGTERM, then SIGKILL after {@code grace}, and returns when the container has exited. */
+    /**
+     * Sends the image's stop signal, then SIGKILL after {@code grace}, and returns when the container has exited. A
+     * grace below one second kills at once.
+     */
     void stopContainer(String containerId, Duration grace);
 
-    /** Like {@link #stopContainer}, with this signal first. A runtime that cannot choose the signal sends the image's. */
+    /**
+     * Like {@link #stopContainer}, with this signal first. A runtime that cannot choose the signal sends the image's.
+     */
     default void stopContainerWithSignal(String containerId, int signal, Duration grace) {
         stopContainer(containerId, grace);
     }

@@ -4,10 +4,10 @@ package net.statemesh.node.cri;
 import java.util.List;
 
 /**
- * An image on this node.
+ * An image on this node. A listing of all images omits the group and the volumes.
  *
  * @param user the configured {@code USER[:GROUP]}, as names or numbers; empty if there is none
- * @param volumes the paths that the image declares with {@code VOLUME}; empty in a listing of all images
+ * @param volumes the paths that the image declares with {@code VOLUME}
  */
 public record ImageView(
         String id,
@@ -17,7 +17,6 @@ public record ImageView(
         String user,
         boolean pinned,
         List<String> volumes) {
-    /** An image that declares no volumes. */
     public ImageView(String id, List<String> tags, List<String> digests, long sizeBytes, String user, boolean pinned) {
         this(id, tags, digests, sizeBytes, user, pinned, List.of());
     }

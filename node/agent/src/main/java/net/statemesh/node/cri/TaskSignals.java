@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a signal to a container through containerd's task service, because CRI can only send the signal that the image names. The two
- * calls need two fields between them, so their requests are built by field number.
+ * Sends a signal to a container through containerd's task service, because CRI can only send the signal that the image
+ * names. The two calls need two fields between them, so their requests are built by field number.
  */
 final class TaskSignals {
     private static final String SERVICE = "containerd.services.tasks.v1.Tasks";
@@ -35,7 +35,10 @@ final class TaskSignals {
         channel = ClientInterceptors.intercept(cri.channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /** Returns when the container has exited or {@code grace} has passed. A container that has already exited is not an error. */
+    /**
+     * Returns when the container has exited or {@code grace} has passed. A container that has already exited is not an
+     * error.
+     */
     void signalAndWait(String containerId, int signal, Duration grace) {
         UnknownFieldSet task = UnknownFieldSet.newBuilder()
                 .addField(

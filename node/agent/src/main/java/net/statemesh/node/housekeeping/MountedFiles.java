@@ -25,13 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps mounted ConfigMaps, Secrets, tokens and downward API files up to date. Each object has one watch and is read
- * once per change, however many pods mount it. Watches only mark changes; one thread writes the files by calling
+ * Keeps mounted ConfigMaps, Secrets, tokens and downward API files up to date. Each object has at most one watch and
+ * one read per round, however many pods mount it. Watches only mark changes; one thread writes the files by calling
  * {@link #round} every second.
  */
 final class MountedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MountedFiles.class);
-    /** The files of further objects are updated only when a container starts. */
+    /**
+     * Further objects get no watch. Their files are updated only by a container start or another change of the pod's
+     * volumes.
+     */
     private static final int MAX_FOLLOWED = 1_000;
 
     private final Volumes volumes;

@@ -16,7 +16,10 @@ import net.statemesh.node.kube.NodeApi.Following;
 import net.statemesh.node.pod.NodeServices;
 import net.statemesh.node.pod.PodWorkers;
 
-/** Propagates changes of mounted objects to running pods within about a second. */
+/**
+ * Propagates changes of mounted objects to running pods within about a second. It also renews their tokens and forgets
+ * those of removed pods.
+ */
 public final class VolumeUpdates implements AutoCloseable {
     private static final Duration ROUND = Duration.ofSeconds(1);
 

@@ -23,7 +23,7 @@ record ImageOwnership(String registry) {
                 && !new ImageRepository(ImageName.of(reference).path()).isOpenTo(namespace);
     }
 
-    /** @param cached what the runtime found for {@code reference} */
+    /** Checks {@code cached}, which is what the runtime found for {@code reference}. */
     boolean allows(String namespace, String reference, ImageView cached) {
         if (isInZoneRegistry(reference)) {
             return !isOfAnotherProject(reference, namespace);

@@ -21,8 +21,9 @@ import net.statemesh.node.cri.wire.PodSandboxConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the image of a container available according to its pull policy. The zone's registry authorizes each pull for the pod that needs it,
- * and a cached image of another project is pulled again so that the registry decides.
+ * Makes the image of a container available according to its pull policy. The zone's registry authorizes each pull for
+ * the pod that needs it, and a cached image of another project is pulled again so that the registry decides. A pod that
+ * has already run a cached image keeps it, even if that registry now fails or refuses.
  */
 public final class ImagePull {
     private final ContainerRuntime runtime;
@@ -76,7 +77,10 @@ public final class ImagePull {
                 : pull(image, credentials(pod, image, references), sandbox);
     }
 
-    /** The pod's pull secrets are never sent to the zone's registry: with the node's certificate, one could name another pod. */
+    /**
+     * The pod's pull secrets are never sent to the zone's registry: with the node's certificate, one could name another
+     * pod.
+     */
     private String pullFromZone(Pod pod, String image, PodSandboxConfig sandbox) {
         String namespace = pod.getMetadata().getNamespace();
         AuthConfig forPod = AuthConfig.newBuilder()
@@ -109,7 +113,10 @@ public final class ImagePull {
                 failure);
     }
 
-    /** Whether a container of this pod was created from the image. The pod was authorized then, and keeps the image until it is deleted. */
+    /**
+     * Whether a container of this pod was created from the image. The pod was authorized then, and keeps the image
+     * until it is deleted.
+     */
     private boolean hasRun(Pod pod, ImageView image) {
         return runtime.observe(pod.getMetadata().getUid()).containers().stream()
                 .map(ContainerView::imageRef)

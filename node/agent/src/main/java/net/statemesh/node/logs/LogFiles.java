@@ -50,7 +50,6 @@ public final class LogFiles {
         return parts.stream().findFirst();
     }
 
-    /** Removes a log with all of its parts. */
     public static void remove(Path log) {
         oldestFirst(log).forEach(file -> {
             try {

@@ -66,7 +66,8 @@ sealed interface Action {
     }
 
     /**
-     * Runs the preStop hook, sends SIGTERM, and sends SIGKILL after {@code grace}.
+     * Runs the preStop hook, sends the stop signal, and sends SIGKILL after {@code grace}. Zero grace kills at once,
+     * without the hook.
      *
      * @param reason the explanation in the Event
      */

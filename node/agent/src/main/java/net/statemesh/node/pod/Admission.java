@@ -14,8 +14,9 @@ import net.statemesh.api.Reason;
 import net.statemesh.node.container.Requests;
 
 /**
- * Decides whether a pod that is bound to this node can run here, by the kubelet's rules. A pod that has already started
- * gets only the checks of {@link Refusal}, so it survives agent restarts and changes to the node's labels or capacity.
+ * Decides whether a pod that is bound to this node can run here, by the kubelet's rules. A pod whose status has a start
+ * time gets only the checks of {@link Refusal}, so it survives agent restarts and changes to the node's labels or
+ * capacity.
  */
 final class Admission {
     private static final String PODS = "pods";

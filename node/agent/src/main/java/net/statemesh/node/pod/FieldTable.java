@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Lists every field of a pod spec, so that none is silently ignored. A field is either implemented, or the pod is
- * rejected with the field's path.
+ * Lists every pod spec field of the Kubernetes client's model, which a test enforces. A listed field is either handled,
+ * or a new pod is rejected with the field's path.
  *
  * <p>Each line gives a Kubernetes type and its fields. {@code name} is implemented. {@code name:Type} is implemented
- * and has nested fields. {@code name*} is handled by the scheduler or API server, with everything below it.
- * {@code name=A|B} may have only these values, and {@code !name} must be unset. SELinux labels have no effect, as on
- * any Kubernetes node without SELinux.
+ * and has nested fields. {@code name*} is not inspected, because other code handles everything below it.
+ * {@code name=A|B} may have only these values, and {@code !name} must be unset, empty, false or 0. SELinux labels have
+ * no effect, as on any Kubernetes node without SELinux.
  */
 final class FieldTable {
     private static final String TABLE = """
@@ -108,7 +108,7 @@ final class FieldTable {
         /** The field is an object or list of {@code type}. */
         record Fields(String type) implements Rule {}
 
-        /** Only these values are accepted. An empty list means that the field must be unset. */
+        /** Only these values are accepted. An empty list stands for {@code !name}. */
         record Only(List<String> accepted) implements Rule {}
 
         /** Another component handles the whole subtree. */

@@ -20,7 +20,10 @@ final class Hooks {
         this.node = node;
     }
 
-    /** Runs the preStop hook and returns the remaining grace period. */
+    /**
+     * Runs the preStop hook and returns the remaining grace period, at least {@link #LEAST_GRACE}. A failed hook only
+     * records an Event.
+     */
     Duration preStop(Container container, String containerId, PodActions.Target target, Duration grace) {
         Instant begin = node.clock().instant();
         Prober.Answer answer =

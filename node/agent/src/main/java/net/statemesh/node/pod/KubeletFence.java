@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Fence} beside an upstream kubelet, which would restart a killed container. This stops the whole sandbox instead, and the network
- * service refuses a new one until the API server confirms that the pod still exists.
+ * The {@link Fence} beside an upstream kubelet, which would restart a killed container. This stops the whole sandbox
+ * instead, and the network service refuses a new one until the API server confirms that the pod still exists.
  */
 public final class KubeletFence implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KubeletFence.class);

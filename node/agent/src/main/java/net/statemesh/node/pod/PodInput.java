@@ -50,7 +50,6 @@ record PodInput(
                 key -> key.equals(Action.CreateSandbox.KEY) || key.startsWith("image:") || key.startsWith("start:"));
     }
 
-    /** Returns when {@code activeDeadlineSeconds} expires. */
     Optional<Instant> deadline() {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         return seconds == null

@@ -18,7 +18,10 @@ public interface PodNetwork {
     /** Called before a sandbox or a container of the pod is created. Throws if the pod must not start now. */
     default void requireAllowed(Pod pod) {}
 
-    /** Whether containers must run without {@code NET_RAW}, because nothing would stop packets with a forged source address. */
+    /**
+     * Whether containers must run without {@code NET_RAW}, because nothing would stop packets with a forged source
+     * address.
+     */
     default boolean forbidsRawSockets() {
         return false;
     }

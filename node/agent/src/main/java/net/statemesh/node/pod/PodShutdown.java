@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops all containers at machine shutdown, after the agent has exited. Each gets its image's stop signal and its pod's
- * grace period. The pods stay bound to the node and restart with it.
+ * Stops all containers at machine shutdown, after the agent or kubelet has exited. Each gets its image's stop signal
+ * and its pod's grace period, but no preStop hook. The pods stay bound to the node and restart with it.
  */
 public final class PodShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(PodShutdown.class);
@@ -29,8 +29,8 @@ public final class PodShutdown {
     /**
      * Returns when every container has exited or could not be stopped.
      *
-     * @param stateDirectory the agent's state directory
-     * @param longest the upper limit of any grace period
+     * @param stateDirectory holds the agent's checkpoints
+     * @param longest the upper limit of any grace period, and the grace period of pods without a checkpoint
      */
     public static void run(Path containerdSocket, Path stateDirectory, Duration longest) throws InterruptedException {
         Map<String, Duration> graces = new Checkpoints(new PodPaths(stateDirectory))

@@ -87,7 +87,7 @@ final class PodStatuses {
         return failure == null ? null : failure.reason() + ": " + failure.message();
     }
 
-    /** Returns when the agent first saw the pod. */
+    /** Returns the pod's recorded start time, or now if it has none. */
     static String startTime(PodInput in) {
         PodStatus known = in.memory().status();
         if (known != null && known.getStartTime() != null) {

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The part of the agent's admission that is the same on every node, for those who want to warn before a pod reaches one. */
+/**
+ * The part of the agent's admission that is the same on every node, so that the master can check a pod before it
+ * reaches one.
+ */
 public final class PodSupport {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_PROBLEMS = 10;
@@ -18,8 +21,8 @@ public final class PodSupport {
     private PodSupport() {}
 
     /**
-     * Why the agent refuses a pod with this {@code spec}, one entry for each field and at most ten; empty when these
-     * checks pass.
+     * Returns at most ten reasons why the agent refuses a pod with this spec, one per field. They may be incomplete,
+     * but are empty only if these checks pass.
      */
     public static List<String> problems(String namespace, JsonNode podSpec) {
         Set<String> fields = new HashSet<>();

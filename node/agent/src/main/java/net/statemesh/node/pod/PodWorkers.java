@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one {@link PodWorker} for each pod of the node. Pods come from the API, and from checkpoints after a restart. A
- * pod is removed when the API marks it for deletion or no longer has it, never because the API is unreachable.
+ * pod is removed when the API marks it for deletion or does not list it, never because the API is unreachable.
  *
  * <p>The API watch, the runtime watch and readers call it concurrently. Workers apply changes asynchronously, so reads
  * may lag.
@@ -84,14 +84,17 @@ public final class PodWorkers implements NodeApi.PodListener {
     }
 
     /**
-     * Fails a pod for the life of its worker, and is idempotent. No checkpoint records this, so after a restart only the
-     * pod's status in the API does.
+     * Fails a pod for the life of its worker, and is idempotent. No checkpoint records this, so after a restart only
+     * the pod's status in the API does.
      */
     public void evict(String podUid, String reason, String message) {
         Optional.ofNullable(workers.get(podUid)).ifPresent(worker -> worker.evict(new Refusal(reason, message)));
     }
 
-    /** Stops the pods that the node's network does not allow any more, including those that were resumed from checkpoints. */
+    /**
+     * Stops the pods that the node's network does not allow any more, including those that were resumed from
+     * checkpoints.
+     */
     public void evictRefusedByNetwork() {
         all().stream()
                 .filter(pod -> !PodStatuses.isFinal(pod.getStatus()))
@@ -136,7 +139,7 @@ public final class PodWorkers implements NodeApi.PodListener {
         removeOrphans(glances);
     }
 
-    /** Removes the runtime's pods that neither the API nor a checkpoint knows. */
+    /** Removes the runtime's pods that neither the API nor a checkpoint knows, once the API has listed the pods. */
     private void removeOrphans(Map<String, PodGlance> glances) {
         if (!listed) {
             return;

@@ -57,7 +57,10 @@ record Refusal(String reason, String message) {
         return all(pod.getMetadata().getNamespace(), pod.getSpec()).findFirst();
     }
 
-    /** Returns the first refusal of each kind. */
+    /**
+     * Checks the node-independent rules, and may omit violations after the first. The system namespace may use
+     * hostPath, privileges and any sysctl, but no pod may use host namespaces or host ports.
+     */
     static Stream<Refusal> all(String namespace, PodSpec spec) {
         boolean trusted = SYSTEM_NAMESPACE.equals(namespace);
         return Stream.of(

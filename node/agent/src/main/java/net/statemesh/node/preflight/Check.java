@@ -11,12 +11,12 @@ package net.statemesh.node.preflight;
  */
 public record Check(String name, String found, String wanted, Verdict verdict, String next) {
 
-    /** The outcome of a check. No outcome prevents the agent from starting. */
+    /** The outcome of a check. The agent itself runs no checks; commands decide whether to continue. */
     public enum Verdict {
         OK,
-        /** The machine is below the node minimum, so a zone may not elect it. */
+        /** The machine can run a node, but falls short of what is wanted. */
         BELOW_MINIMUM,
-        /** A prerequisite for running containers is missing. */
+        /** A prerequisite of a node is missing. */
         MISSING
     }
 }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Probes hardware virtualization. {@code /dev/kvm} can exist although the CPU, the firmware or another hypervisor prevents its use. */
+/**
+ * Probes hardware virtualization. {@code /dev/kvm} can exist although the CPU, the firmware or another hypervisor
+ * prevents its use.
+ */
 public final class Kvm {
     public static final String DEVICE = "/dev/kvm";
 

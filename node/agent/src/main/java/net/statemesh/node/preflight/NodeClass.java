@@ -9,8 +9,8 @@ import java.util.List;
  * <ol>
  *   <li>{@code lite}: fewer than 4 cores or less than 8 GB of memory;
  *   <li>{@code virtual}: runs under a hypervisor;
- *   <li>{@code datacenter}: server hardware, that is a management controller (IPMI), or a rack or blade chassis, with at least 16
- *       cores and 64 GB of memory;
+ *   <li>{@code datacenter}: server hardware, that is a management controller (IPMI), or a rack or blade chassis, with
+ *       at least 16 cores and 64 GB of memory;
  *   <li>{@code bare-metal}: everything else.
  * </ol>
  */

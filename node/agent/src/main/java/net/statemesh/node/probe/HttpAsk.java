@@ -70,7 +70,6 @@ public final class HttpAsk implements AutoCloseable {
         }
     }
 
-    /** Returns the redirect target, if any. */
     private static Optional<URI> redirect(URI asked, Response response) {
         boolean leads = switch (response.status()) {
             case 301, 302, 303, 307, 308 -> true;

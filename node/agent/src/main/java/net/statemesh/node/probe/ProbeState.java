@@ -59,7 +59,6 @@ public record ProbeState(
         return answered(kind, probe, new Answer(success, ""), now);
     }
 
-    /** Returns the state after another result. */
     public ProbeState answered(ProbeKind kind, Probe probe, Answer answer, Instant now) {
         boolean success = answer.success();
         int newStreak = streak > 0 && lastAnswer == success ? streak + 1 : 1;

@@ -28,7 +28,6 @@ public record NodeFacts(
         String bootId,
         Optional<String> policyFailure) {
 
-    /** A node that enforces network policies. */
     public NodeFacts(
             String name,
             String address,

@@ -80,7 +80,7 @@ public final class KubeletEndpoints {
         }
     }
 
-    /** Finds the pod of a path {@code /verb/NAMESPACE/POD[/UID]/CONTAINER}. */
+    /** Finds the pod of a path {@code /verb/NAMESPACE/POD[/UID]/CONTAINER} by name, ignoring the UID. */
     static Optional<Pod> pod(PodWorkers pods, RequestHead head) {
         List<String> parts = head.parts();
         return parts.size() < 3 ? Optional.empty() : pods.find(parts.get(1), parts.get(2));

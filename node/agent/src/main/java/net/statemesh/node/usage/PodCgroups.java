@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates one cgroup per pod below the node's cgroup, which enforces the combined limits of the pod's containers. */
+/**
+ * Creates one cgroup per pod below the node's cgroup, which enforces the combined limits of the pod's containers. A
+ * limit that cannot be written is only logged.
+ */
 public final class PodCgroups {
     private static final Logger LOG = LoggerFactory.getLogger(PodCgroups.class);
     private static final long MAX_WEIGHT = 10_000;

@@ -71,7 +71,6 @@ public final class UsageMeter {
         this.pause = pause;
     }
 
-    /** Waits between two samples. */
     @FunctionalInterface
     interface Pause {
         void take(Duration window) throws InterruptedException;
@@ -81,7 +80,6 @@ public final class UsageMeter {
     private record Sample(Instant time, Map<String, CgroupUsage> groups) {
         static final Sample NONE = new Sample(Instant.EPOCH, Map.of());
 
-        /** Returns whether this sample is a usable baseline for {@code now}. */
         boolean isBaselineFor(Sample now) {
             Duration age = Duration.between(time, now.time);
             return age.compareTo(LEAST_WINDOW) >= 0

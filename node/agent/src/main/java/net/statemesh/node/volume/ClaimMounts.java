@@ -94,7 +94,10 @@ final class ClaimMounts implements MountRecovery.Mounts {
         return Files.isDirectory(parent) && Mount.isOn(parent.toRealPath().resolve(target.getFileName()));
     }
 
-    /** A failed mount is replaced only after {@link MountRecovery} has stopped its users, which would otherwise keep it unnoticed. */
+    /**
+     * A failed mount is replaced only after {@link MountRecovery} has stopped its users, which would otherwise keep it
+     * unnoticed.
+     */
     private boolean isUsable(Path folder, Path target, String podUid) throws IOException {
         Optional<String> failure;
         try (MountProbe probe = new MountProbe(PodPaths.PLUGINS)) {
@@ -117,7 +120,10 @@ final class ClaimMounts implements MountRecovery.Mounts {
                         : Optional.of("its file system has shut down"));
     }
 
-    /** The agent never accesses a mounted FileSystem: that blocks until the pod has a network, and the pod's owner controls the responses. */
+    /**
+     * The agent never accesses a mounted FileSystem: that blocks until the pod has a network, and the pod's owner
+     * controls the responses.
+     */
     private static boolean isShared(Path target) throws IOException {
         return Files.readAllLines(target.resolve("../../../source").normalize())
                 .getFirst()

@@ -29,7 +29,7 @@ final class HeldPath implements AutoCloseable {
 
     private final int descriptor;
 
-    /** Throws an IOException if the last component is a symbolic link, or is neither a file nor a folder. */
+    /** Throws an IOException unless the last component is an existing file or folder. A symbolic link is neither. */
     HeldPath(Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             descriptor = (int) OPEN.invokeExact(arena.allocateFrom(path.toString()), FLAGS);

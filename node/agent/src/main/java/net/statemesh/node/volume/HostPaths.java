@@ -21,7 +21,10 @@ final class HostPaths {
 
     private HostPaths() {}
 
-    /** Creates the path if its type requires that, and throws if it has a different type. */
+    /**
+     * Creates a missing path if the type is empty or ends in {@code OrCreate}. Throws if it is still missing or has a
+     * different type.
+     */
     static Path reach(HostPathVolumeSource source) {
         Path path = Path.of(source.getPath());
         String type = Objects.requireNonNullElse(source.getType(), "");

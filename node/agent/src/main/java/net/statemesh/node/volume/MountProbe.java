@@ -12,7 +12,10 @@ import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.node.cri.CriChannel;
 
-/** Asks CSI drivers for the condition of published volumes. It keeps one connection to each driver until it is closed. For one thread. */
+/**
+ * Asks CSI drivers for the condition of published volumes. It keeps one connection to each driver until it is closed.
+ * For one thread.
+ */
 final class MountProbe implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

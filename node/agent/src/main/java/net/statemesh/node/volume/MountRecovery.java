@@ -24,9 +24,9 @@ import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.event.EventSink;
 
 /**
- * Restarts containers whose volume mount has failed. A container cannot receive a new mount while it runs, so it is killed, and the pod's
- * restart policy starts it on a new one. It gets no grace period: a job that exited with 0 on SIGTERM would count as complete although its
- * writes were lost.
+ * Restarts containers whose volume mount has failed. A container cannot receive a new mount while it runs, so it is
+ * killed, and the pod's restart policy starts it on a new one. It gets no grace period: a job that exited with 0 on
+ * SIGTERM would count as complete although its writes were lost.
  */
 public final class MountRecovery {
     private static final Duration ROUND = Duration.ofSeconds(2);
@@ -80,7 +80,10 @@ public final class MountRecovery {
         });
     }
 
-    /** Acts only on a failure that two rounds in a row have seen. By then a container that was starting when the mount failed is visible. */
+    /**
+     * Acts only on a failure that two rounds in a row have seen. By then a container that was starting when the mount
+     * failed is visible. Pods that are being deleted are skipped.
+     */
     void round(Collection<Pod> pods) {
         // containers are listed before the check, so that none is killed that started on a new mount after it
         Map<String, List<ContainerView>> before = new HashMap<>();

@@ -39,7 +39,10 @@ record SubPaths(Path folder) {
         return reached;
     }
 
-    /** Replaces any earlier mount with this name. */
+    /**
+     * Returns the mount point, replacing any earlier mount with this name. Throws if the subPath leaves the volume or
+     * contains a symbolic link.
+     */
     Path mount(String name, Path volume, String subPath) {
         try (Parts held = new Parts()) {
             Path source = reach(volume, subPath, held).path();

@@ -30,7 +30,10 @@ final class VolumeFiles {
      */
     record Content(ByteString bytes, int mode) {}
 
-    /** Returns the files by relative path. */
+    /**
+     * Returns the files by relative path. Throws if a required object, key or token is missing, or if a path leaves the
+     * volume or is another's parent.
+     */
     static Map<String, Content> of(Volume volume, PodFields fields, References references) {
         Map<String, Content> files = new TreeMap<>();
         if (volume.getConfigMap() != null) {

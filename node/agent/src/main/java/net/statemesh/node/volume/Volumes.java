@@ -34,9 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares a pod's volumes as folders on the node. They lie below a folder with mode 0700, so only the containers that
- * mount them can reach them. The files have the modes that the pod requests. Secrets are kept in tmpfs, never on disk.
- * Container starts and background refreshes call it concurrently, and may block.
+ * Prepares a pod's volumes as folders on the node. Except for hostPath volumes, they lie below a folder with mode 0700,
+ * so only the containers that mount them can reach them. The files have the modes that the pod requests, plus read
+ * access for its {@code fsGroup}. Secrets are kept in tmpfs, never on disk. Container starts and background refreshes
+ * call it concurrently, and may block.
  */
 public final class Volumes {
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
@@ -144,7 +145,10 @@ public final class Volumes {
         return mounts;
     }
 
-    /** The runtime refuses propagation from a private mount, and the mounts of a local node are private. Nothing is mounted below those. */
+    /**
+     * The runtime refuses propagation from a private mount, and the mounts of a local node are private. Nothing is
+     * mounted below those.
+     */
     private static MountPropagation propagation(VolumeMount wanted, Path source) {
         return "HostToContainer".equals(wanted.getMountPropagation())
                         && net.statemesh.node.volume.Mount.propagatesTo(source)
@@ -217,7 +221,8 @@ public final class Volumes {
 
     /**
      * Updates the files of prepared volumes from the API. Containers see changes immediately, except through a
-     * {@code subPath}. If a volume's object is missing, its files stay and this method throws.
+     * {@code subPath}. If a required object is missing, that volume keeps its files, and this method throws after
+     * updating the others.
      *
      * @return false while a container of the pod is starting and might write older data; the caller must then retry
      */

@@ -15,8 +15,8 @@ import net.statemesh.node.event.EventSink;
 import net.statemesh.node.network.ZoneRanges;
 
 /**
- * The {@link PodDatapath} of StateMesh's own agent, which asks the container runtime for the interfaces of running pods. If the eBPF programs
- * cannot be loaded, {@link IsolationGuard} limits which pods the node runs.
+ * The {@link PodDatapath} of StateMesh's own agent, which asks the container runtime for the interfaces of running
+ * pods. If the eBPF programs cannot be loaded, {@link IsolationGuard} limits which pods the node runs.
  */
 public final class NodeWalls extends PodDatapath {
     private final ContainerRuntime runtime;
