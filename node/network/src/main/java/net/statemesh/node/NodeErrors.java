@@ -14,11 +14,11 @@ public final class NodeErrors {
     public static final ErrorCode RUNTIME = new ErrorCode("SM-NODE-002", ErrorKind.PLATFORM);
     /** A call to containerd timed out. */
     public static final ErrorCode RUNTIME_TIMEOUT = new ErrorCode("SM-NODE-003", ErrorKind.TIMEOUT);
-    /** A file or folder of the agent could not be written or read. */
+    /** A file or folder of the agent could not be read, written or mounted. */
     public static final ErrorCode STATE = new ErrorCode("SM-NODE-004", ErrorKind.PLATFORM);
     /** The pod requests a feature that this node does not provide. */
     public static final ErrorCode POD_REFUSED = new ErrorCode("SM-NODE-005", ErrorKind.USER);
-    /** The pod refers to a Secret, ConfigMap or key that does not exist. */
+    /** A container cannot be configured, usually because a Secret, ConfigMap or key does not exist. */
     public static final ErrorCode REFERENCE_MISSING = new ErrorCode("SM-NODE-006", ErrorKind.USER);
     /** The network of the node could not be set up. */
     public static final ErrorCode NETWORK = new ErrorCode("SM-NODE-007", ErrorKind.PLATFORM);

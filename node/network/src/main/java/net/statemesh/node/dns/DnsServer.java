@@ -24,8 +24,8 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /**
- * Serves DNS over UDP and TCP to the zone's pods (RFC 1035). Forwarded queries run on virtual threads, so UDP queries
- * for zone names never wait for them.
+ * Serves DNS over UDP and TCP to the zone's pods (RFC 1035). Forwarded queries and aliases are resolved on virtual
+ * threads, so other UDP queries never wait for them.
  */
 public final class DnsServer implements AutoCloseable {
     public static final int PORT = 53;

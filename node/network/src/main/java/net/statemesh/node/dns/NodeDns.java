@@ -51,7 +51,7 @@ public final class NodeDns implements AutoCloseable {
         open = listen(nodeName, address, new Authority(zone, isOfZone), isOfZone);
     }
 
-    /** Returns false if the port cannot be bound. Pods then still run, with the node's resolver. */
+    /** Returns false if the port cannot be bound. {@link #resolver} then returns the node's configuration. */
     private boolean listen(String nodeName, String address, Authority authority, Predicate<String> isOfZone) {
         Upstream upstream = new Upstream(() -> Resolver.ofNode().servers().stream()
                 .filter(server -> !server.equals(address))

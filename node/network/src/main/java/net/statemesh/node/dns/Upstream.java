@@ -67,7 +67,7 @@ final class Upstream {
         }
     }
 
-    /** Datagrams can be spoofed, so the ID and the question must match the query. */
+    /** Datagrams can be spoofed, so the ID and the question, if the reply has one, must match the query. */
     private static boolean answers(byte[] reply, byte[] query) {
         try {
             Message read = new Message(reply);

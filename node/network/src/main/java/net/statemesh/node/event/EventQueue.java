@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends Events to the API server in order, from one background thread. They wait while the server is unavailable, and a
- * full queue drops its oldest Event. Closing discards unsent Events.
+ * Sends Events to the API server in order, from one background thread, after {@link EventSeries} has merged and
+ * rate-limited them. They wait while the server is unavailable, and a full queue drops its oldest Event. Closing
+ * discards unsent Events.
  */
 public final class EventQueue implements EventSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventQueue.class);

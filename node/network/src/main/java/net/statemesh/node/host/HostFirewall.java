@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nftables table of a node. It masquerades pods, keeps the mesh apart from the operator's networks, and closes the machine's own ports
- * to other operators. It leaves traffic that has nothing to do with the zone alone. The limits on what pods may reach are in the eBPF programs,
- * where {@code nft flush ruleset} cannot remove them.
+ * The nftables table of a node. It masquerades pods, keeps the mesh apart from the operator's networks, and closes the
+ * machine's own ports to other operators, except for ICMP, health, mesh probes and volume replication. It leaves
+ * traffic that has nothing to do with the zone alone. The limits on what pods may reach are in the eBPF programs, where
+ * {@code nft flush ruleset} cannot remove them.
  */
 public final class HostFirewall {
     private static final String TABLE = "ip statemesh-network";

@@ -11,8 +11,8 @@ import net.statemesh.node.NodeErrors;
 import net.statemesh.node.process.SystemCommand;
 
 /**
- * Lets the zone's traffic through an iptables firewall, such as those of ufw and Docker. A packet must pass every table, so {@link HostFirewall}
- * cannot do this from its own, and its drops still apply.
+ * Lets the zone's traffic through an iptables firewall, such as those of ufw and Docker. A packet must pass every
+ * table, so {@link HostFirewall} cannot do this from its own, and its drops still apply.
  */
 public final class IptablesExceptions {
     private static final String ACCEPT = " -m comment --comment statemesh-network -j ACCEPT";

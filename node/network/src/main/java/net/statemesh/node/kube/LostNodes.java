@@ -21,7 +21,10 @@ public final class LostNodes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Restricts a listener that reads nothing else to the changes of the lost nodes. Status reports of healthy nodes then cost it nothing. */
+    /**
+     * Restricts a listener that reads nothing else to the changes of the lost nodes. Status reports of healthy nodes
+     * then cost it nothing.
+     */
     public static NodeApi.NodesListener only(NodeApi.NodesListener listener) {
         return new NodeApi.NodesListener() {
             @Override

@@ -28,7 +28,9 @@ public interface NodeApi extends Claims, AutoCloseable {
     /** Follows the pods bound to this node for as long as this API is open. */
     void followPods(PodListener listener);
 
-    /** Follows all nodes; the listener receives the whole set after each change that affects it. */
+    /**
+     * Follows all nodes. The listener receives the whole set once it is listed, and after each change that affects it.
+     */
     void followNodes(NodesListener listener);
 
     /** Follows all Services and EndpointSlices of the zone. */
@@ -77,7 +79,6 @@ public interface NodeApi extends Claims, AutoCloseable {
         throw new KubernetesClientException("this API gives no tokens");
     }
 
-    /** Creates an event. */
     void record(Event event);
 
     /** Updates the count and timestamp of a repeated Event. Returns false if the Event has expired. */
@@ -94,7 +95,6 @@ public interface NodeApi extends Claims, AutoCloseable {
 
     /** Receives changes to this node's pods, one at a time. */
     interface PodListener {
-        /** A pod appeared or changed. */
         void changed(Pod pod);
 
         /** The API confirmed that this pod does not exist any more. */

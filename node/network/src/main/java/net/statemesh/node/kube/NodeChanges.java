@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Passes all nodes to a listener, but only after the changes that affect it. */
+/** Passes all nodes to a listener after the changes that affect it, and on {@link #tell}. */
 record NodeChanges(Supplier<List<Node>> all, NodeApi.NodesListener listener) implements ResourceEventHandler<Node> {
     @Override
     public void onAdd(Node node) {

@@ -26,7 +26,10 @@ import net.statemesh.node.kube.NodeApi.ServicesListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The informers through which a node follows the objects that concern it. They keep trying while the API server is unavailable. */
+/**
+ * The informers through which a node follows the objects that concern it. They keep trying while the API server is
+ * unavailable.
+ */
 final class NodeWatches implements AutoCloseable {
     /** The page size of list requests. */
     private static final long PAGE = 500;

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the objects that have changed since it last looked. A watch's cache knows their keys, so the cost does not depend on the size of the zone.
- * Any other source is compared as a whole. One thread calls it at a time.
+ * Finds the objects that have changed since it last looked. A watch's cache knows their keys, so the cost does not
+ * depend on the size of the zone. Any other source is compared as a whole. One thread calls it at a time.
  */
 public final class ObjectChanges<T extends HasMetadata> {
     private final Map<String, T> known = new HashMap<>();

@@ -11,12 +11,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Builds a merge patch (RFC 7396) that replaces a pod's status. It includes the UID, so it cannot apply to a later pod
- * with the same name.
+ * Builds a merge patch (RFC 7396) for a pod's status. Omitted fields keep their values, except those in
+ * {@link #CLEARED}. It includes the UID, so it cannot apply to a later pod with the same name.
  */
 final class StatusPatch {
     private static final ObjectMapper JSON = new ObjectMapper();
-    /** The fields that must be cleared explicitly when the new status omits them. */
     private static final List<String> CLEARED =
             List.of("reason", "message", "podIP", "podIPs", "initContainerStatuses");
 

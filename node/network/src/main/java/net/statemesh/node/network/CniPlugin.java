@@ -46,7 +46,6 @@ final class CniPlugin {
 
     private CniPlugin() {}
 
-    /** Returns the executables by file name. */
     static Map<String, byte[]> files(Path socket) {
         byte[] program =
                 PROGRAM.replace("SOCKET", socket.toString().replace("'", "\\'")).getBytes(StandardCharsets.UTF_8);

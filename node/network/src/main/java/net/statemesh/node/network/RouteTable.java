@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a route to the pod range of every other node. A deleted node's route is removed if this instance added it.
- * Failed commands are retried at the next node change. While the API server is unavailable, all routes stay.
+ * Keeps a route to the pod range of every other node that {@link Routes} accepts. A deleted node's route is removed if
+ * this instance added it. Failed commands are retried at the next node change. While the API server is unavailable, all
+ * routes stay.
  */
 public final class RouteTable implements NodeApi.NodesListener {
     private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
@@ -22,7 +23,6 @@ public final class RouteTable implements NodeApi.NodesListener {
     private final IpCommand ip;
     private final Map<String, String> present = new HashMap<>();
 
-    /** Creates the table for the node with this pod range and address. */
     public RouteTable(String nodeName, String podCidr, String address) {
         this(Routes.Place.of(nodeName, podCidr, address), new IpCommand());
     }

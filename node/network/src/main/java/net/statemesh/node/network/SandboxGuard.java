@@ -4,13 +4,13 @@ package net.statemesh.node.network;
 import net.statemesh.node.cri.SandboxLink;
 
 /**
- * Protects the interface of a sandbox during CNI ADD, so that the runtime never gets an unfiltered one. Calls may block
- * and run concurrently.
+ * Protects the interface of a sandbox during CNI ADD, before the runtime gets it. Calls may block and run concurrently.
  */
 @FunctionalInterface
 public interface SandboxGuard {
     /**
-     * Applies the pod's network policies and bandwidth limits. If it throws, the interface is removed and the sandbox fails.
+     * Applies the pod's network policies, if the node can enforce them, and its bandwidth limits. If it throws, the
+     * interface is removed and the sandbox fails.
      *
      * @param podUid empty if the runtime did not send it
      */

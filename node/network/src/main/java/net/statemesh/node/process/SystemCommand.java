@@ -20,7 +20,6 @@ public final class SystemCommand {
         run(code, command, "");
     }
 
-    /** Runs the command with text on its standard input. */
     public static void run(ErrorCode code, List<String> command, String input) {
         try {
             SystemProgram.Result ended = SystemProgram.of(command)

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes a new pod's address before its containers start. The kubelet does so only afterwards, and until then the network policies of
- * other nodes would deny the pod's packets.
+ * Publishes a new pod's address before its containers start. The kubelet does so only afterwards, and until then the
+ * network policies of other nodes would deny the pod's packets.
  */
 final class AddressAnnouncer {
     /** A pod also starts while the control plane is slow or down. */
@@ -33,7 +33,7 @@ final class AddressAnnouncer {
 
     /**
      * Returns when the address has come back through this node's watch, as it does on the other nodes at about the same
-     * time, or after {@link #MAX_DELAY}.
+     * time, or after {@link #MAX_DELAY}. It does nothing if the pod's status already has an address.
      */
     void announce(NodeApi api, Pod pod, String address) {
         PodStatus known = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);

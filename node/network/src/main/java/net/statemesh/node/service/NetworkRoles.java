@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import java.util.List;
 
-/** The read permissions that the Node authorizer of Kubernetes does not give to the network service and to the fallback DNS servers. */
+/**
+ * The read permissions that the Node authorizer of Kubernetes does not give to the network service and to the fallback
+ * DNS servers.
+ */
 public final class NetworkRoles {
     /** The group of the DNS servers on control machines. */
     public static final String DNS_GROUP = "statemesh:dns";

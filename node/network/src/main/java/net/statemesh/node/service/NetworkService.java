@@ -47,8 +47,9 @@ import net.statemesh.node.wall.PodDatapath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod network beside an upstream kubelet: CNI, Services, network policies, DNS and traffic counters. It does not start unless every guard
- * is in place. While it is stopped, running pods keep their connections and policies, and new pods do not start.
+ * The pod network beside an upstream kubelet: CNI, Services, network policies, DNS and traffic counters. It does not
+ * start unless every guard is in place. While it is stopped, running pods keep their connections and policies, and new
+ * pods do not start.
  */
 public final class NetworkService implements AutoCloseable {
     /** Serves {@code /readyz}, {@code /metrics} and {@code /traffic} at the node's mesh address. */
@@ -57,7 +58,10 @@ public final class NetworkService implements AutoCloseable {
     /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
     private static final Duration POD_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Fits a relayed path over Ethernet or PPPoE. Narrower paths are handled by MSS clamping and by ICMP errors from this node. */
+    /**
+     * Fits a relayed path over Ethernet or PPPoE. Narrower paths are handled by MSS clamping and by ICMP errors from
+     * this node.
+     */
     private static final int POD_MTU_BYTES = 1360;
 
     private static final Duration HOST_CHECK_INTERVAL = Duration.ofSeconds(2);

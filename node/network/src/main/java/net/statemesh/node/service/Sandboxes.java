@@ -16,7 +16,9 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.cri.SandboxLink;
 
-/** Records which interface belongs to which pod, so that the service can restart without asking the container runtime. */
+/**
+ * Records which interface belongs to which pod, so that the service can restart without asking the container runtime.
+ */
 final class Sandboxes {
     private static final int VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper();

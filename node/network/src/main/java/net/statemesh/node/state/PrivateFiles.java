@@ -15,7 +15,10 @@ import java.util.Set;
 import net.statemesh.machine.AtomicFile;
 import org.jspecify.annotations.NullMarked;
 
-/** Files and folders that only the agent's user may read. Failures are {@link UncheckedIOException}. */
+/**
+ * Files and folders that only the agent's user may read, unless the caller gives a mode. Failures are
+ * {@link UncheckedIOException}.
+ */
 @NullMarked
 public final class PrivateFiles {
     private PrivateFiles() {}

@@ -15,7 +15,10 @@ public final class StatefulPods {
 
     private StatefulPods() {}
 
-    /** Throws if the pod belongs to a StatefulSet and the API server does not confirm that it exists. A watch could be out of date. */
+    /**
+     * Throws if the pod belongs to a StatefulSet and the API server does not confirm that it exists. A watch could be
+     * out of date.
+     */
     public static void requireCurrent(Pod pod, NodeApi api) {
         try {
             if (pod.getMetadata().getLabels().containsKey(LABEL) && !api.exists(pod)) {

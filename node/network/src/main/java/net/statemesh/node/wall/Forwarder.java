@@ -26,7 +26,10 @@ final class Forwarder implements AutoCloseable {
     private final Daemon accepting;
     private volatile List<InetSocketAddress> targets;
 
-    /** Starts listening. Each connection takes a permit from {@code connections}. */
+    /**
+     * Starts listening. Each connection takes a permit from {@code connections}, and is closed if there is no permit or
+     * no target.
+     */
     Forwarder(InetSocketAddress at, List<InetSocketAddress> targets, Semaphore connections) throws IOException {
         this.targets = targets;
         this.connections = connections;

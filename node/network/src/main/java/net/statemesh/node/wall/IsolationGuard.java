@@ -22,10 +22,12 @@ import net.statemesh.node.kube.NodeApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps projects apart while some node of the zone cannot enforce network policies; see {@link NodeIsolation} for the rule.
+ * Keeps projects apart while some node of the zone cannot enforce network policies; see {@link NodeIsolation} for the
+ * rule.
  *
- * <p>On such a node it decides which pods may run. On every other node it names the projects that local pods must not reach. It reads the
- * zone settings only once such a node exists, and assumes the strict setting until it has read them.
+ * <p>On such a node it decides which pods may run. On every other node it names the projects that local pods must not
+ * reach. It reads the zone settings only once such a node exists, and assumes the strict setting until it has read
+ * them.
  */
 public final class IsolationGuard implements NodeApi.NodesListener, AutoCloseable {
     private final NodeApi api;
@@ -87,7 +89,10 @@ public final class IsolationGuard implements NodeApi.NodesListener, AutoCloseabl
         }
     }
 
-    /** The projects that pods of other projects must not reach. Empty, as opposed to an empty set, until the nodes are known. */
+    /**
+     * The projects that pods of other projects must not reach. Empty, as opposed to an empty set, until the nodes are
+     * known.
+     */
     public Optional<Set<String>> unprotectedProjects() {
         return Optional.ofNullable(nodes)
                 .map(known -> Boolean.TRUE.equals(allowUnisolated) ? Set.of() : known.unprotected());

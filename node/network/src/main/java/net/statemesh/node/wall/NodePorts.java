@@ -23,8 +23,8 @@ import net.statemesh.node.kube.PerService;
 
 /**
  * Serves the TCP node ports of NodePort and LoadBalancer Services at this node's address. Proxied connections come from
- * the node, which network policies always admit, so only pod addresses are accepted as targets. Pods never reach this
- * proxy, because the datapath translates node ports on their veth.
+ * the node, which network policies always admit, so only pod addresses are accepted as targets. Pods bypass this proxy
+ * if their node's datapath is loaded, because it translates node ports on their veth.
  */
 public final class NodePorts implements NodeApi.ServicesListener, NodeApi.NodesListener, AutoCloseable {
 

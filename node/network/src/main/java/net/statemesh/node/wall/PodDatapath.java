@@ -135,7 +135,9 @@ public class PodDatapath
         news.release();
     }
 
-    /** Whether the policies have been compiled at least once. Until then, a new pod can neither send nor receive. */
+    /**
+     * Whether the policies have been compiled at least once. Until then, loaded programs drop all packets of a new pod.
+     */
     public synchronized boolean isSynced() {
         return compiler != null;
     }

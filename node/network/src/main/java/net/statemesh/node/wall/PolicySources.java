@@ -20,7 +20,10 @@ import net.statemesh.datapath.policy.PolicyIndex;
 import net.statemesh.node.kube.ObjectChanges;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what a node compiles network policies from up to date, one changed object at a time. One thread calls it at a time. */
+/**
+ * Keeps what a node compiles network policies from up to date, one changed object at a time. One thread calls it at a
+ * time.
+ */
 final class PolicySources {
     private final ObjectChanges<EndpointSlice> sliceChanges = new ObjectChanges<>();
     private final ObjectChanges<NetworkPolicy> policyChanges = new ObjectChanges<>();

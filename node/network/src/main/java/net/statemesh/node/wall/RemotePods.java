@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.datapath.policy.PodGroup;
 
-/** Reads the pods of peer projects in other zones. Policies see them as pods of the local project with two labels. Pure. */
+/**
+ * Reads the pods of peer projects in other zones. Policies see them as pods of the local project with two labels. Pure.
+ */
 final class RemotePods {
     private RemotePods() {}
 

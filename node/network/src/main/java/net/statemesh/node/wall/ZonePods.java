@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import net.statemesh.datapath.policy.PodGroup;
 import net.statemesh.machine.Ipv4Range;
 
-/** Derives {@link PodGroup}s from pods and from the EndpointSlices that list a zone's pods. */
+/**
+ * Derives {@link PodGroup}s from pods and from the EndpointSlices that list this zone's pods. {@link RemotePods} reads
+ * those of other zones.
+ */
 public final class ZonePods {
     /**
      * With the value {@link #POD_GROUPS}, this label marks the EndpointSlices that belong to no Service and carry the

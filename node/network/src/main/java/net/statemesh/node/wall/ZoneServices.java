@@ -26,7 +26,7 @@ final class ZoneServices {
     private ZoneServices() {}
 
     /**
-     * Returns a Service's ports, or none if it has no cluster IP.
+     * Returns a Service's TCP and UDP ports and node ports, or none if it has no cluster IP.
      *
      * @param lostNodes the nodes whose endpoints are omitted
      * @param localPods this node's pod range
