@@ -18,7 +18,7 @@ public final class WantedEntries<K, V> {
     private final Map<K, List<V>> values = new HashMap<>();
     private final Set<K> pending = new HashSet<>();
 
-    /** @param found keys that the map already has, which are obsolete unless a source wants them */
+    /** The map already has the keys in {@code found}, which are obsolete unless a source wants them. */
     public WantedEntries(Collection<K> found) {
         pending.addAll(found);
     }

@@ -121,7 +121,10 @@ public final class Datapath {
         }
     }
 
-    /** Attaches or replaces both programs on a pod's veth. Nothing passes until {@link #apply} includes the pod. */
+    /**
+     * Attaches or replaces both programs on a pod's veth. They drop all packets of a pod that the pinned maps lack,
+     * until {@link #apply} adds it.
+     */
     public void attach(int link) {
         hooks.attach(link, fromPod, toPod);
     }
@@ -175,7 +178,9 @@ public final class Datapath {
         }
     }
 
-    /** Replaces the pods of other zones that local projects may reach. The namespace of each group is the local project. */
+    /**
+     * Replaces the pods of other zones that local projects may reach. The namespace of each group is the local project.
+     */
     public synchronized void peer(List<PodGroup> remote) {
         Map<ByteBuffer, ByteBuffer> wanted = RegionMaps.peers(remote);
         peers.keepOnly(wanted);
@@ -196,7 +201,10 @@ public final class Datapath {
         invalidateFastPath();
     }
 
-    /** Replaces the ranges outside the zone that no pod may reach. This also cuts established connections. */
+    /**
+     * Replaces the ranges outside the zone that no pod may reach, except for the pods of {@link #peer}. This also cuts
+     * established connections.
+     */
     public synchronized void block(Collection<Ipv4Range> ranges) {
         Map<ByteBuffer, ByteBuffer> wanted = new HashMap<>();
         ranges.forEach(range -> wanted.put(

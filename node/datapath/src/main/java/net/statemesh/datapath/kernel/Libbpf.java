@@ -36,7 +36,6 @@ final class Libbpf {
                 .orElseThrow(() -> new KernelException("libbpf is missing; install the package libbpf1 or libbpf0"));
     }
 
-    /** Turns off libbpf's logging. */
     void disableLogging() {
         pointerOrNull(function("libbpf_set_print", ADDRESS, ADDRESS), MemorySegment.NULL);
     }

@@ -10,7 +10,8 @@ import net.statemesh.machine.Ipv4Range;
  * @param trusted further machines that are exempt from ingress policies and may serve DNS and the API
  * @param apiService the address of the Service {@code default/kubernetes}
  * @param allowsSmtp whether pods may connect to TCP port 25 outside the zone
- * @param connectionsPerSecond new flows of each pod to addresses outside the zone; a burst may use the allowance of ten seconds
+ * @param connectionsPerSecond new flows of each pod to addresses outside the zone; a burst may use the allowance of
+ *     ten seconds
  */
 public record Perimeter(
         Ipv4Range address, Ipv4Range trusted, Ipv4Range apiService, boolean allowsSmtp, int connectionsPerSecond) {

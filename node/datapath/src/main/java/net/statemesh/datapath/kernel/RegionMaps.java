@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.datapath.policy.PodGroup;
 
-/** The maps of {@code region.h}: the pods of other zones that each project may reach, and the bytes exchanged with them. */
+/**
+ * The maps of {@code region.h}: the pods of other zones that each project may reach, and the bytes exchanged with them.
+ */
 final class RegionMaps {
     static final int COUNTER_BYTES = 16;
 

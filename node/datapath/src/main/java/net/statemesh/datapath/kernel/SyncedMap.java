@@ -18,7 +18,10 @@ final class SyncedMap {
         wanted = new WantedEntries<>(map.present().keySet());
     }
 
-    /** Records an update without writing it. Every update must be recorded before any map is written, because a write can fail. */
+    /**
+     * Records an update without writing it. Every update must be recorded before any map is written, because a write
+     * can fail.
+     */
     <T> void record(Delta<T> update, Function<T, Map<ByteBuffer, ByteBuffer>> entries) {
         update.added().forEach(source -> wanted.add(entries.apply(source)));
         update.removed().forEach(source -> wanted.remove(entries.apply(source)));

@@ -81,7 +81,6 @@ final class TrafficCounters {
         return found;
     }
 
-    /** Sums the per-CPU values. */
     private static Traffic sum(ByteBuffer counted, Traffic.Bytes region) {
         long[] sums = new long[BYTES / Long.BYTES];
         for (int i = 0; counted.hasRemaining(); i++) {

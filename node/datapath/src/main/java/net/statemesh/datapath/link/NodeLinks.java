@@ -46,7 +46,6 @@ public final class NodeLinks {
         return mac(gateway);
     }
 
-    /** Brings up a pod's loopback interface. */
     public static void raiseLoopback(String namespace) {
         run(List.of("nsenter", "--net=" + namespace, "ip", "link", "set", "lo", "up"), "");
     }
@@ -63,7 +62,10 @@ public final class NodeLinks {
         }
     }
 
-    /** Removes the address and the route of {@link #prepare()}, if they exist. Forwarding stays on, because other software may need it. */
+    /**
+     * Removes the address and the route of {@link #prepare()}, if they exist. Forwarding stays on, because other
+     * software may need it.
+     */
     public void removeGateway() {
         run(List.of("ip", "-batch", "-"), """
                 address flush dev lo to %s/32

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Compiles a zone's NetworkPolicies into an ingress and an egress {@link Ruleset} for each pod.
  *
  * <p>A direction is open until a policy selects the pod for it. It then allows the union of those policies' rules, with
- * one {@link Rule} per peer and port range. A selector becomes a set of {@link PodGroup} IDs in {@link #sets()}. The
- * set's ID hashes the selector, so a change of its members does not change the rule. Named ports resolve against the
- * pod itself for ingress, and against each peer group for egress.
+ * one {@link Rule} per peer and port range. Egress to other, unprotected namespaces is always excluded. A selector
+ * becomes a set of {@link PodGroup} IDs in {@link #sets()}. The set's ID hashes the selector, so a change of its
+ * members does not change the rule. Named ports resolve against the pod itself for ingress, and against each peer group
+ * for egress.
  *
  * <p>An {@code ipBlock} never matches a pod, so {@code 0.0.0.0/0} opens a project to the internet but not to other
  * projects.
@@ -62,8 +63,8 @@ public final class PolicyCompiler {
     /**
      * A zone in which some nodes do not enforce network policies.
      *
-     * @param unprotected namespaces that may have pods on such a node. Nothing filters what those pods receive, so pods of other
-     *     namespaces get egress rules that exclude these namespaces, whatever the policies allow.
+     * @param unprotected namespaces that may have pods on such a node. Nothing filters what those pods receive, so
+     *     pods of other namespaces get egress rules that exclude these namespaces, whatever the policies allow.
      */
     public PolicyCompiler(
             Map<String, Map<String, String>> namespaces,

@@ -20,7 +20,7 @@ public record Rule(Peers peers, int protocol, int from, int to) {
         /** Pods of the groups in a set of {@link PolicyCompiler#sets}. */
         record Pods(long set) implements Peers {}
 
-        /** Addresses outside the zone. The block never matches a pod. */
+        /** Addresses outside the zone, and those of its machines. The block never matches a pod. */
         record Outside(Ipv4Range block) implements Peers {}
     }
 }

@@ -4,9 +4,10 @@ package net.statemesh.datapath.policy;
 import java.util.List;
 
 /**
- * The rules for one direction of a pod's traffic.
+ * The rules for one direction of a pod's traffic. The eBPF programs have fixed rules that take precedence: they admit
+ * trusted machines, and restrict egress to machines and to the Internet.
  *
- * @param isOpen whether everything passes, because no policy applies
+ * @param isOpen whether no policy restricts this direction
  */
 public record Ruleset(boolean isOpen, List<Rule> rules) {
     /** The kernel evaluates only this many rules. Further rules allow nothing. */
