@@ -22,7 +22,7 @@ public final class EnrollmentErrors {
     public static final ErrorCode NAME_TAKEN = new ErrorCode("SM-ENROLL-006", ErrorKind.USER);
     /** The zone's address range has no space for another node. */
     public static final ErrorCode ZONE_FULL = new ErrorCode("SM-ENROLL-007", ErrorKind.USER);
-    /** No enrollment service could be reached, or none could reach its API server. */
+    /** No enrollment service is reachable and working, or a stored entry is damaged. */
     public static final ErrorCode UNAVAILABLE = new ErrorCode("SM-ENROLL-008", ErrorKind.PLATFORM);
     /** The machine's clock differs too much from the zone's. */
     public static final ErrorCode WRONG_CLOCK = new ErrorCode("SM-ENROLL-009", ErrorKind.USER);

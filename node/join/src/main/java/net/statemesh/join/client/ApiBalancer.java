@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards TCP connections to the zone's API servers, because a kubeconfig can name only one. TLS passes through. New connections rotate
- * over the servers, so a client that gives up on a hanging server reaches another one.
+ * Forwards TCP connections to the zone's API servers, because a kubeconfig can name only one. TLS passes through. New
+ * connections rotate over the servers, so a client that gives up on a hanging server reaches another one.
  */
 public final class ApiBalancer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiBalancer.class);

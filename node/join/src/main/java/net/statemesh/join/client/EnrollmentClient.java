@@ -123,8 +123,8 @@ public final class EnrollmentClient {
     }
 
     /**
-     * The server closes a connection whose request takes too long, as the first TLS handshake of a slow machine can. The next handshake
-     * finds the cryptography loaded, and every operation can be repeated.
+     * The server closes a connection whose request takes too long, as the first TLS handshake of a slow machine can.
+     * The next handshake finds the cryptography loaded, and every operation can be repeated.
      */
     private String postUntilAnswered(URI url, String request) throws IOException {
         for (int attempt = 1; ; attempt++) {

@@ -32,8 +32,8 @@ import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * The grant and the credentials of an enrolled machine. The TLS key stays the same across renewals, so a reader never sees a certificate
- * with the wrong key.
+ * The grant and the credentials of an enrolled machine. The TLS key stays the same across renewals, so a reader never
+ * sees a certificate with the wrong key.
  */
 public record NodeFolder(Path path) {
     /** The port of the API servers, and of the {@link ApiBalancer} on each node's loopback interface. */
@@ -96,7 +96,6 @@ public record NodeFolder(Path path) {
         return Files.readString(request);
     }
 
-    /** Writes the zone's CA and the kubeconfig. */
     public void trust(X509Certificate zoneAuthority) throws IOException {
         PemFiles.publishCertificates(authority(), List.of(zoneAuthority));
         write(kubeconfig(), """
@@ -109,7 +108,10 @@ public record NodeFolder(Path path) {
                 """.formatted(API_PORT, authority(), clientCertificate(), key()));
     }
 
-    /** Stores a response. New certificates make clients reconnect, so they replace only those that are damaged or two thirds expired. */
+    /**
+     * Stores a response. New certificates make clients reconnect, so both are replaced only if the grant has changed,
+     * or if either is damaged or two thirds expired.
+     */
     public State store(Messages.Enrolled enrolled, Instant now) throws IOException {
         State state = new State(FORMAT, enrolled.zone(), enrolled.grant());
         Optional<State> before = state();

@@ -18,7 +18,6 @@ import net.statemesh.api.SystemNames;
 /** The namespace of the grants, and the permissions that enrollment and enrolled nodes need. */
 public final class GrantRoles {
     public static final String NAMESPACE = "statemesh-grants";
-    /** The group of the enrollment service. */
     public static final String ENROLLMENT_GROUP = "statemesh:enrollment";
     /** The group of the mesh service on control machines. */
     public static final String MESH_GROUP = "statemesh:mesh";

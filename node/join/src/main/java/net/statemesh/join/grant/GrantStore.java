@@ -117,8 +117,9 @@ public final class GrantStore {
     }
 
     /**
-     * Returns the index of the entry's address and pod range, and claims the lowest free one if it has none. A claim is a ConfigMap that
-     * the entry owns, so only one of two concurrent claims succeeds, and the garbage collector releases it.
+     * Returns the index of the entry's address and pod range, and claims the lowest free one if it has none. A claim is
+     * a ConfigMap that the entry owns, so only one of two concurrent claims succeeds, and the garbage collector
+     * releases it.
      */
     public int claimSlot(MachineEntry entry, ZoneAddresses addresses) {
         String uid = entry.stored().getMetadata().getUid();

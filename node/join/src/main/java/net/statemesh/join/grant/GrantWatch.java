@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One list and the watch that follows it. An informer would not do: a version must mean the same membership on all control machines, and
- * an informer's cache passes through states that never existed while it lists again.
+ * One list and the watch that follows it. An informer would not do: a version must mean the same membership on all
+ * control machines, and an informer's cache passes through states that never existed while it lists again.
  */
 final class GrantWatch implements Watcher<ConfigMap> {
     private static final Logger LOG = LoggerFactory.getLogger(GrantWatch.class);

@@ -18,8 +18,9 @@ import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.membership.WireGuardKey;
 
 /**
- * The ConfigMap of one machine. A node's entry gets terms when it is invited, a grant when it enrolls, and finally a revocation. A control
- * machine's entry has no terms. Changed copies keep the resource version, so every write is a compare-and-set. Pure.
+ * The ConfigMap of one machine. A node's entry gets terms when it is invited, a grant when it enrolls, and then a
+ * revocation; a new invitation resets it. A control machine's entry has no terms. Changed copies keep the resource
+ * version, so every write is a compare-and-set. Pure.
  */
 public record MachineEntry(ConfigMap stored) {
     /** The label of all entries. Its value is the version of their format. */

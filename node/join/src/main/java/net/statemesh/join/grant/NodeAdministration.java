@@ -31,7 +31,10 @@ public final class NodeAdministration {
         return client.namespaces().withName(GrantRoles.NAMESPACE).get() != null;
     }
 
-    /** Stores an invitation. It replaces an unused invitation for the same name. */
+    /**
+     * Stores an invitation, replacing an unused or revoked entry. Throws if the name is taken or reserved for another
+     * key.
+     */
     public void invite(String name, NodeTerms terms) {
         NodeNames.require(name);
         MachineEntry _ = GrantStore.retryOnConflict(() -> {
@@ -51,8 +54,8 @@ public final class NodeAdministration {
     }
 
     /**
-     * Revokes an invitation or a grant, which removes the node from the mesh. Then deletes its Node and its pods, through which its
-     * certificate could read Secrets. Repeating the call completes an interrupted one.
+     * Revokes an invitation or a grant, which removes the node from the mesh. Then deletes its Node and its pods,
+     * through which its certificate could read Secrets. Repeating the call completes an interrupted one.
      */
     public void revoke(String name, String reason) {
         NodeNames.require(name);
@@ -76,7 +79,9 @@ public final class NodeAdministration {
         }
     }
 
-    /** Deletes old revocations and expired invitations, which releases their addresses. */
+    /**
+     * Deletes entries that were revoked or expired unused over {@link #RETENTION} ago, which releases their addresses.
+     */
     public void prune() {
         Instant limit = clock.instant().minus(RETENTION);
         store.entries().list().getItems().stream()
@@ -99,7 +104,10 @@ public final class NodeAdministration {
                 : revoked.with(entry.terms().orElseThrow().withKeyReservedUntil(lastExpiry));
     }
 
-    /** Kubernetes cannot revoke a certificate, so the previous machine could act as the new one until its certificate expires. */
+    /**
+     * Kubernetes cannot revoke a certificate, so the previous machine could act as the new one until its certificate
+     * expires.
+     */
     private void requireReusable(String name, NodeTerms before, NodeTerms wanted) {
         if (clock.instant().isBefore(before.keyReservedUntil()) && !before.hasKey(wanted.nodeKey())) {
             throw EnrollmentErrors.error(

@@ -54,14 +54,16 @@ public record NodeTerms(
         labels = Map.copyOf(labels);
     }
 
-    /** The terms of a new invitation. */
     public static NodeTerms of(
             InvitationToken token, Instant expires, String nodeKey, Map<String, String> labels, Allocatable limit) {
         return new NodeTerms(
                 UUID.randomUUID().toString(), token.hash(), expires, nodeKey, false, labels, limit, Instant.EPOCH);
     }
 
-    /** Binds the invitation to a machine. The machine can set only hardware labels, and only those that the administrator left open. */
+    /**
+     * Binds the invitation to a machine. The machine can set only hardware labels, and only those that the
+     * administrator left open.
+     */
     public NodeTerms usedBy(String key, Allocatable offer, Map<String, String> hardware) {
         Map<String, String> all = new HashMap<>(hardware);
         all.keySet().removeIf(label -> !HARDWARE.contains(label) && !label.startsWith(Labels.NODE_CPU_FEATURE_PREFIX));

@@ -6,7 +6,7 @@ import net.statemesh.join.EnrollmentErrors;
 /** The resources that the pods of a node may use in total. */
 public record Allocatable(long cpuMillis, long memoryBytes) {
     public static final int MAX_PODS = 110;
-    /** The limit of an invitation that sets none. A machine reports its own size, so a larger grant needs the administrator's word. */
+    /** The limit of an invitation that sets none, because a machine reports its own size. */
     public static final Allocatable DEFAULT_LIMIT = new Allocatable(16_000, 64L << 30);
 
     /** The limit of an operator who sets none. */

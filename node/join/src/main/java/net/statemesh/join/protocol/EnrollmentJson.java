@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 
-/** Messages and stored records as JSON. No value may be null or missing, and unknown fields are ignored so that versions can differ. */
+/**
+ * Messages and stored records as JSON. No value may be null or missing, and unknown fields are ignored so that versions
+ * can differ.
+ */
 public final class EnrollmentJson {
     /** The limit on a request and on a response. */
     public static final int MAX_MESSAGE_BYTES = 64 << 10;

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.error.ErrorCode;
 
-/** The bodies of the protocol. Each request is a POST to its path, and all except {@link Check} travel in a {@link SignedRequest}. */
+/**
+ * The bodies of the protocol. Each request is a POST to its path, and all except {@link Check} travel in a
+ * {@link SignedRequest}.
+ */
 public final class Messages {
     private Messages() {}
 
     /**
-     * Asks whether an enrollment would be accepted, and changes nothing.
+     * Asks whether the invitation is valid for this key, and changes nothing.
      *
      * @param nodeKey empty if the machine has no key yet
      */
@@ -38,7 +41,10 @@ public final class Messages {
         public static final String PATH = "/v1/enroll";
     }
 
-    /** Asks for new certificates. It needs no valid certificate, so a machine can return after any downtime. */
+    /**
+     * Asks for new certificates. It needs an unrevoked grant and its Node, but no valid certificate, so downtime does
+     * not matter.
+     */
     public record Renew(String name, String grantId, String certificateRequest) {
         public static final String PATH = "/v1/renew";
     }

@@ -4,7 +4,7 @@ package net.statemesh.join.protocol;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.machine.DnsNames;
 
-/** The names that an enrolled node can have. */
+/** The rule for node names. */
 public final class NodeNames {
     /** A certificate's common name has 64 characters, and the longest prefix is {@code statemesh:storage:}. */
     private static final int MAX_CHARS = 46;

@@ -13,8 +13,9 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
 
 /**
- * A request with a signature of the node key. The signature also covers the path and the zone's CA, so it is valid for one operation in
- * one zone. It has no timestamp: a replay can only obtain certificates for the original sender's TLS key.
+ * A request with a signature of the node key. The signature also covers the path and the zone's CA, so it is valid for
+ * one operation in one zone. It has no timestamp and can be replayed, but yields certificates only for the original
+ * sender's TLS key.
  *
  * @param payload the request as JSON
  */

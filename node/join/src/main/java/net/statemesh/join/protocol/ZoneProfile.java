@@ -33,7 +33,7 @@ public record ZoneProfile(
         }
     }
 
-    /** The values end up in paths and configuration files of the operator's machine. */
+    /** Checks the name and the registry, which end up in the operator's paths and configuration files. */
     public ZoneProfile {
         if (!DnsNames.isLabel(name)) {
             throw EnrollmentErrors.invalid("the zone name", name, "a DNS label");

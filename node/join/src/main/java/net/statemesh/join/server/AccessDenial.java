@@ -3,7 +3,7 @@ package net.statemesh.join.server;
 
 /**
  * The response of the API server's authorization webhook, a SubjectAccessReview. The webhook is called only for revoked
- * nodes.
+ * nodes, or for all nodes until the revocations are loaded.
  */
 public record AccessDenial(String apiVersion, String kind, Status status) {
     public static final String PATH = "/v1/deny";

@@ -41,7 +41,10 @@ import net.statemesh.mesh.membership.WireGuardKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The operations of the enrollment service. It keeps no state of its own, so any control machine can continue what another began. */
+/**
+ * The thread-safe operations of the enrollment service. Only rate limits are local state, so any control machine can
+ * continue what another began.
+ */
 public final class Enrollment {
     private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
 
@@ -62,7 +65,10 @@ public final class Enrollment {
         this.clock = clock;
     }
 
-    /** Follows the zone's grants until the result is closed, and passes on the certificate groups of the revoked ones after each change. */
+    /**
+     * Follows the zone's grants until the result is closed, and passes on the certificate groups of the revoked ones
+     * after each change.
+     */
     public Daemon followGrants(Consumer<Set<String>> revokedGroups) {
         return MeshGrants.watch(store, membership -> {
             memberKeys = membership.grants().stream().map(Grant::identityKey).collect(Collectors.toSet());
@@ -70,7 +76,10 @@ public final class Enrollment {
         });
     }
 
-    /** Counts a request against its sender's limit. A member is counted by its key, because its pods send from the same address. */
+    /**
+     * Counts a request against its sender's limit. A member is counted by its key, because its pods send from the same
+     * address.
+     */
     void admit(InetAddress source, String path, String body) {
         String key = signer(path, body);
         limits.take(!key.isEmpty() && memberKeys.contains(key) ? key : RequestLimits.network(source), clock.instant());
@@ -121,7 +130,10 @@ public final class Enrollment {
         });
     }
 
-    /** Creates the Node before the grant is stored, and never afterwards: a machine cannot bring back a Node that was deleted. */
+    /**
+     * Creates the Node before the grant is stored, and never afterwards: a machine cannot bring back a Node that was
+     * deleted.
+     */
     private Grant register(MachineEntry entry, WireGuardKey meshKey) {
         NodeTerms terms = entry.terms().orElseThrow();
         ZoneProfile profile = zone.get();
@@ -163,7 +175,9 @@ public final class Enrollment {
         return request;
     }
 
-    /** The serving certificate names only the mesh address, so that it cannot stand for any other server of the zone. */
+    /**
+     * The serving certificate names only the mesh address, so that it cannot stand for any other server of the zone.
+     */
     private Messages.Enrolled issue(MachineEntry entry, CertificateRequest tlsKey) {
         NodeAssignment grant =
                 describe(entry.grant().orElseThrow(), entry.terms().orElseThrow());

@@ -9,14 +9,20 @@ import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.InvitationToken;
 
-/** Decides whether a request may use a machine's entry. A caller without the token or the key learns nothing about the entry. Pure. */
+/**
+ * Decides whether a request may use a machine's entry. A caller without the token or the key learns nothing about the
+ * entry. Pure.
+ */
 final class EnrollmentRules {
     static final String ASK_AGAIN =
             "ask the zone's administrator for a new invitation: statemesh zone invite --name NAME";
 
     private EnrollmentRules() {}
 
-    /** An invitation works until it expires, and after its first use only for the same key, so that a join can resume. */
+    /**
+     * An unused invitation works until it expires. A used one works until it is revoked, but only for the same key, so
+     * that a join can resume.
+     */
     static MachineEntry requireInvited(
             Optional<MachineEntry> found, InvitationToken token, String nodeKey, Instant now) {
         MachineEntry entry = having(found, terms -> terms.tokenHash().equals(token.hash()))

@@ -23,7 +23,7 @@ import net.statemesh.join.protocol.Messages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves {@link Enrollment} over HTTPS, outside the mesh. */
+/** Serves {@link Enrollment} and {@link AccessDenial} over HTTPS, outside the mesh. */
 public final class EnrollmentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EnrollmentServer.class);
     /** Further requests wait, up to the limit on connections. */
@@ -37,7 +37,6 @@ public final class EnrollmentServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
-    /** Starts listening. */
     public EnrollmentServer(InetSocketAddress address, SSLContext tls, Enrollment enrollment) throws IOException {
         this.enrollment = enrollment;
         // The JDK's server takes its limits only from system properties.

@@ -10,7 +10,10 @@ import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.NodeAssignment;
 import org.jspecify.annotations.Nullable;
 
-/** The Node of a grant. Its annotations repeat the grant, so that admission policies can compare a kubelet's updates with it. Pure. */
+/**
+ * The Node of a grant. Its annotations repeat the grant, so that admission policies can compare a kubelet's updates
+ * with it. Pure.
+ */
 final class GrantedNode {
     private static final String PREFIX = NodeGrant.ANNOTATION_PREFIX;
 
