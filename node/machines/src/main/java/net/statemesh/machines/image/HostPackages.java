@@ -44,7 +44,9 @@ public final class HostPackages {
 
     private HostPackages() {}
 
-    /** Installs the missing packages if that is allowed and the caller is root. Otherwise, it names them in an error. */
+    /**
+     * Installs the missing packages if that is allowed and the caller is root. Otherwise, it names them in an error.
+     */
     public static void ensure(boolean mayInstall, Consumer<String> progress) throws IOException, InterruptedException {
         String missing = FILES.entrySet().stream()
                 .filter(each -> Files.notExists(Path.of(each.getValue())))

@@ -27,7 +27,10 @@ import net.statemesh.machines.runner.Rehearsal;
 import net.statemesh.machines.runner.Runner;
 import org.yaml.snakeyaml.Yaml;
 
-/** Describes the image of a virtual machine's pod: QEMU with its firmware, a Java runtime, the tiny guest and the runner. */
+/**
+ * Describes the image of a virtual machine's pod: QEMU with its firmware, a Java runtime, the tiny guest and the
+ * runner.
+ */
 public final class RunnerImage {
     /** Every project may pull a repository with one path component, and only the administrator may push to it. */
     public static final String REFERENCE = "statemesh-vm-runner:current";
@@ -91,7 +94,10 @@ public final class RunnerImage {
                 .user("65532:65532");
     }
 
-    /** Returns the file names. The JVM uses the archive only with jars of the same date, and the files of an image have none. */
+    /**
+     * Returns the file names. The JVM uses the archive only with jars of the same date, and the files of an image have
+     * none.
+     */
     private static List<Path> copyJars(Path folder) throws IOException {
         List<Path> names = new ArrayList<>();
         for (Class<?> type : JARS) {

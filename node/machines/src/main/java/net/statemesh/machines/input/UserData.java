@@ -17,7 +17,10 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** Rejects user data that cloud-init would ignore, leaving only a warning in the guest. Errors never quote the content, which may be secret. */
+/**
+ * Rejects user data that cloud-init would ignore, leaving only a warning in the guest. Errors never quote the content,
+ * which may be secret.
+ */
 public final class UserData {
     public static final int MAX_BYTES = 256 << 10;
 
@@ -32,7 +35,10 @@ public final class UserData {
 
     private UserData() {}
 
-    /** Throws {@link VmErrors#USER_DATA} unless a guest from this image can use the data. */
+    /**
+     * Throws {@link VmErrors#USER_DATA} unless the data has a format that a guest from this image reads. Only plain
+     * {@code #cloud-config} is parsed, as YAML.
+     */
     public static void check(byte[] data, @Nullable VmImage image) {
         if (data.length > MAX_BYTES) {
             throw invalid("is larger than the limit of " + (MAX_BYTES >> 10) + "Ki");

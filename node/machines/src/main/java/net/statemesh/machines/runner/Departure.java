@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.UUID;
 import net.statemesh.api.vm.RunnerPod;
 
-/** The source's side of a live migration. Whatever fails, the guest continues here unless its disks have moved. */
+/**
+ * The source's side of a live migration. After a failure the guest continues here, unless its tickets cannot be
+ * removed, which is taken to mean that its disks have moved.
+ */
 record Departure(Guest guest, Disks disks, Volumes volumes) {
     private static final int KEY_BYTES = 32;
 

@@ -9,8 +9,8 @@ import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.VmSpec;
 
 /**
- * A file on a volume that the guest writes. Its device uses a raw node, so that the file below can be replaced while QEMU runs. The format
- * is never probed, because a guest could write a qcow2 header to its disk.
+ * A file on a volume that the guest writes. Its device uses a raw node, so that the file below can be replaced while
+ * QEMU runs. The format is never probed, because a guest could write a qcow2 header to its disk.
  *
  * @param node the name of the raw node
  */

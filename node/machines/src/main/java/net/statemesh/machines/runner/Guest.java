@@ -22,7 +22,10 @@ final class Guest {
     private static final int BUTTON_INTERVAL_SECONDS = 3;
     private static final int QUIT_SECONDS = 5;
 
-    /** QEMU pauses in these states after a disk or KVM error. Another node may own the disk now, so the guest must not continue. */
+    /**
+     * QEMU pauses in these states after a disk or KVM error. Another node may own the disk now, so the guest must not
+     * continue.
+     */
     private static final List<String> FAILED_STATES = List.of("io-error", "internal-error");
 
     /** Why QEMU has exited. */
@@ -73,7 +76,6 @@ final class Guest {
         }
     }
 
-    /** Lets the guest execute. */
     void resume() throws IOException, InterruptedException {
         growDisks();
         qmp.call("cont");
@@ -113,7 +115,10 @@ final class Guest {
         qemu.destroyForcibly();
     }
 
-    /** Presses the power button repeatedly, because a guest that is still booting ignores it. */
+    /**
+     * Presses the power button repeatedly, because a guest that is still booting ignores it. Quits QEMU if time runs
+     * out.
+     */
     void shutDown() {
         isStopping = true;
         wasRunningAtStop = qemu.isAlive();

@@ -28,8 +28,8 @@ import javax.net.ssl.TrustManagerFactory;
 import net.statemesh.api.vm.RunnerPod;
 
 /**
- * The connection between the two runners of a live migration. It uses mutual TLS with one certificate, which only these two pods have. The
- * messages follow in the order of their declaration.
+ * The connection between the two runners of a live migration. It uses mutual TLS with one certificate, which only these
+ * two pods have. The messages follow in the order of their declaration.
  */
 final class MigrationChannel implements Closeable {
     /**

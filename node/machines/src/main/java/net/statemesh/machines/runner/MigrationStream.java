@@ -21,7 +21,10 @@ record MigrationStream(Qmp qmp, PodFiles files) implements AutoCloseable {
     private static final Duration STALL_LIMIT = Duration.ofSeconds(15);
     private static final List<String> FINAL_STATES = List.of("", "completed", "failed", "cancelled");
 
-    /** Returns what the guest relies on in its CPU. QEMU does not compare this, and a guest crashes if a feature disappears. */
+    /**
+     * Returns what the guest relies on in its CPU. QEMU does not compare this, and a guest crashes if a feature
+     * disappears.
+     */
     List<String> cpu(RunnerConfig config) throws IOException, InterruptedException {
         JsonNode properties = qmp.call(
                         "query-cpu-model-expansion",
@@ -57,7 +60,10 @@ record MigrationStream(Qmp qmp, PodFiles files) implements AutoCloseable {
         }
     }
 
-    /** Copies the running guest, and returns once it is paused and its disks are flushed. The result is QEMU's share of the pause. */
+    /**
+     * Copies the running guest, and returns once it is paused and its disks are flushed. The result is QEMU's share of
+     * the pause.
+     */
     Duration send(String key, String address, int port, Consumer<String> log) throws IOException, InterruptedException {
         secure(key, "client");
         // This slows down a guest that changes its memory faster than the network can carry it.

@@ -15,7 +15,8 @@ record PreviousRun(PodFiles files, String rootDisk, Consumer<String> log) {
     private static final Duration LAST_OUTPUT_LIMIT = Duration.ofSeconds(1);
 
     /**
-     * After a crash, the volume may be unusable, but the guest boots again in the same pod.
+     * Saves to the root volume, or else within the pod: after a crash the volume may be unusable, but the same pod
+     * boots again.
      *
      * @param onVolume whether the next run is in another pod, and the volume can be written
      */
@@ -29,7 +30,10 @@ record PreviousRun(PodFiles files, String rootDisk, Consumer<String> log) {
         }
     }
 
-    /** Moves the output off the volume, where a later boot would mistake it for that of a run whose node has failed. */
+    /**
+     * Moves the saved output into the pod. Left on the volume, it would later pass for the output of a run whose node
+     * has failed.
+     */
     void restore() {
         try {
             if (Files.exists(files.savedScrollback(rootDisk))) {

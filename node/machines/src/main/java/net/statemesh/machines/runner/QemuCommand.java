@@ -26,8 +26,8 @@ final class QemuCommand {
     private static final String GUEST_NETWORK = "192.0.2.0/24";
 
     /**
-     * Before version 9.0, QEMU's emulator loses writes that the guest makes during a migration, which corrupts the guest's memory. The
-     * faulty code runs only if the size of the memory is a multiple of 256 KiB.
+     * Before version 9.0, QEMU's emulator loses writes that the guest makes during a migration, which corrupts the
+     * guest's memory. The faulty code runs only if the size of the memory is a multiple of 256 KiB.
      */
     private static final int UNALIGNED_KIBIBYTES = 8;
 
@@ -48,7 +48,10 @@ final class QemuCommand {
         return of(config, files, Files.exists(files.tinyMarker(config.disks().getFirst())), Drive::fileNode).words;
     }
 
-    /** Returns the command for a guest that arrives by live migration. It has the same devices, but no files behind them yet. */
+    /**
+     * Returns the command for a guest that arrives by live migration. It has the same devices, but no files behind them
+     * yet.
+     */
     static List<String> receiving(RunnerConfig config, PodFiles files, boolean isTiny, ToLongFunction<Drive> sizeBytes)
             throws IOException {
         QemuCommand command = of(config, files, isTiny, drive -> drive.emptyNode(sizeBytes.applyAsLong(drive)));

@@ -30,14 +30,13 @@ final class Qmp {
     private final AtomicLong lastId = new AtomicLong();
     private final Thread reader;
 
-    /** @param events receives each event in the thread that reads responses, so it must not wait for one */
+    /** Calls {@code events} on the thread that reads responses, so it must not wait for one. */
     Qmp(SocketChannel channel, Consumer<JsonNode> events) {
         this.channel = channel;
         reader = Sockets.background(() -> read(events));
         send("qmp_capabilities", Map.of("enable", List.of("oob")));
     }
 
-    /** Returns the result of a command. */
     JsonNode call(String command, Map<String, ?> arguments) throws IOException, InterruptedException {
         try {
             return request("execute", command, arguments).get(RESPONSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);

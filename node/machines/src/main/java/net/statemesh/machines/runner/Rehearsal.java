@@ -13,7 +13,10 @@ import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
 
-/** Does what the runner does before a boot, without a guest. The runner's image has an archive of the classes that this loads. */
+/**
+ * Does what the runner does before a boot, without a guest. The runner's image has an archive of the classes that this
+ * loads.
+ */
 public final class Rehearsal {
     private static final String DISK = "root";
 

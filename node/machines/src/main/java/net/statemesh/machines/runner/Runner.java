@@ -14,7 +14,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
 
-/** Prepares the disks and the cloud-init seed, runs the guest, and reports the outcome with the exit codes of {@link RunnerPod}. */
+/**
+ * Prepares the disks and the cloud-init seed, runs the guest, and reports the outcome with the exit codes of
+ * {@link RunnerPod}.
+ */
 public final class Runner {
     private final PodFiles files;
     private final RunnerConfig config;
@@ -116,7 +119,7 @@ public final class Runner {
         };
     }
 
-    /** Runs whenever the runner exits, also after QEMU has. */
+    /** Runs whenever the runner exits after the guest has started, even if QEMU has exited. */
     private void shutDown(Guest guest) {
         guest.shutDown();
         previousRun.save(guest.scrollback, guest.hasShutDownInPlace());

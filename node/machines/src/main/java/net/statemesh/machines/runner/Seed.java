@@ -24,11 +24,11 @@ final class Seed {
             userData = Files.readAllBytes(files.at(RunnerPod.USER_DATA));
             UserData.check(userData, config.image());
         }
-        // Comments are dropped, so that the tiny guest can extract the keys without a JSON parser.
         ObjectNode metadata = JsonNodeFactory.instance
                 .objectNode()
                 .put("instance-id", config.instanceId())
                 .put("local-hostname", config.name());
+        // Key comments are dropped, so that the tiny guest can extract the keys without a JSON parser.
         config.sshKeys().stream()
                 .map(key -> key.strip().replaceFirst("^(\\S+ \\S+).*", "$1"))
                 .forEach(metadata.putArray("public-keys")::add);

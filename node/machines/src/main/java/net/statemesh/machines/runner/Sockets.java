@@ -16,12 +16,10 @@ final class Sockets {
 
     private Sockets() {}
 
-    /** Work on a stream. */
     interface Transfer {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Serves one connection. */
     interface Handler {
         void serve(SocketChannel client) throws IOException, InterruptedException;
     }
@@ -54,7 +52,7 @@ final class Sockets {
             try {
                 transfer.run();
             } catch (IOException | InterruptedException _) {
-                // The other side has closed the stream.
+                // Any failure ends the transfer silently; usually the other side has closed the stream.
             }
         });
     }

@@ -15,8 +15,9 @@ import net.statemesh.machine.AtomicFile;
 /**
  * The runner's hold on its volumes.
  *
- * <p>A ticket on each volume decides which side of a live migration continues. The source writes the tickets, and must remove them before
- * it resumes. The target must find them after it has fenced the source. A fenced source cannot remove them, so at most one side succeeds.
+ * <p>A ticket on each volume decides which side of a live migration continues. The source writes the tickets, and must
+ * remove them before it resumes. The target must find them after it has fenced the source. A fenced source cannot
+ * remove them, so at most one side succeeds.
  */
 final class Volumes {
     private static final String TICKET = "migration-ticket";
@@ -44,7 +45,10 @@ final class Volumes {
         return folders.stream().allMatch(Volumes::isStandingBy);
     }
 
-    /** Prepares a boot. A pod that a guest has migrated to gets standby folders again whenever its volumes are remounted. */
+    /**
+     * Prepares a boot. A pod that a guest has migrated to gets standby folders again whenever its volumes are
+     * remounted.
+     */
     void open() throws IOException, InterruptedException {
         request(MOUNT);
         removeTickets();

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The main process of a virtual machine's container. It has no credentials, and does not depend on the control plane. */
+/**
+ * The main process of a virtual machine's container. It has no credentials, and does not depend on the control plane.
+ */
 @NullMarked
 package net.statemesh.machines.runner;
 
