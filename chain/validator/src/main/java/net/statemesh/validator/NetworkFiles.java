@@ -57,7 +57,10 @@ public final class NetworkFiles {
         return failures;
     }
 
-    /** The recovery that continues the chain of a halted node, whose {@code statemesh_status} this is, without these validators. */
+    /**
+     * Returns a recovery that continues a halted chain without the removed validators. {@code status} is the halted
+     * node's {@code statemesh_status}.
+     */
     public static Recovery recovery(Path file, NetworkDescription network, JsonNode status, List<Long> removed) {
         if (!genesisHash(file, network).toString().equals(status.path("genesis").asText())) {
             throw refused("'" + file + "' describes another chain than the node's", "pass the node's own network file");

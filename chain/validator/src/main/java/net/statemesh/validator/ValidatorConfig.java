@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder holds its keys and its store
  * @param network the network file, which must be the same on all nodes
- * @param validatorKey file with the key that signs events, created on first use; absent if the node does not
- *     validate
+ * @param validatorKey file with the key that signs events, created at the first start unless a password file is set;
+ *     absent if the node does not validate
  * @param gossipListen {@code address:port} for other nodes; default: all addresses, port 5050
  * @param advertisedHost the host at which other nodes reach it; absent for a node that only dials
  * @param peers bootstrap nodes as {@code ID@HOST:PORT}, through which it discovers others
@@ -85,7 +85,6 @@ public record ValidatorConfig(
         address("statusListen", statusListen, "127.0.0.1:0");
     }
 
-    /** A node with at most one key. */
     public ValidatorConfig(
             Path folder,
             Path network,

@@ -11,7 +11,7 @@ public final class ValidatorErrors {
     public static final ErrorCode BAD_CONFIG = new ErrorCode("SM-CHAIN-001", ErrorKind.USER);
     /** The network file cannot be used. */
     public static final ErrorCode BAD_NETWORK = new ErrorCode("SM-CHAIN-002", ErrorKind.USER);
-    /** The store holds another chain, is in use, or is damaged. */
+    /** The store holds another chain, is in use or is damaged, or a port is taken. */
     public static final ErrorCode BAD_STORE = new ErrorCode("SM-CHAIN-003", ErrorKind.PLATFORM);
     /** A validator's key cannot be used. */
     public static final ErrorCode BAD_KEY = ChainClientErrors.BAD_KEY;

@@ -15,7 +15,10 @@ import net.statemesh.validator.node.NodeSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Reads a validator's keys. A missing key is created only if nothing suggests that its path is mistyped or its volume is not mounted. */
+/**
+ * Reads a validator's keys. A missing current key is created only if nothing suggests that its path is mistyped or its
+ * volume is not mounted. The next key must exist.
+ */
 final class ValidatorKeys {
     /** The file in the node's folder that names the key of the previous start. */
     private static final String LAST_KEY = "last-signer.txt";

@@ -83,7 +83,10 @@ public final class ValidatorProcess implements AutoCloseable {
         }
     }
 
-    /** The file is checked before a store is created from it. A check that a later release adds must not lock an existing chain out. */
+    /**
+     * Checks the file fully only before a store is created from it, so that a check that a later release adds cannot
+     * lock an existing chain out.
+     */
     private static Network network(ValidatorConfig config) {
         if (Files.exists(config.folder().resolve(ValidatorNode.STORE))) {
             return NetworkFile.read(config.network()).network();

@@ -84,8 +84,9 @@ final class Activity {
     }
 
     /**
-     * An epoch that a double-signer cuts short reports no activity, so it moves no weight and leaves its reward to the next one. Otherwise, a few
-     * cheap validators could end one epoch after another, and halve the weight of the slowest honest third each time.
+     * From version 2 on, an epoch that a double-signer ends before {@code conclusiveMillis} reports no activity, so it
+     * moves no weight and leaves its reward to the next one. Otherwise, a few cheap validators could end one epoch
+     * after another, and halve the weight of the slowest honest third each time.
      */
     List<Performance> performances(List<Long> cheaters) {
         boolean isCutShort =

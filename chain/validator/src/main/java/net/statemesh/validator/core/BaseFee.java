@@ -25,7 +25,7 @@ final class BaseFee {
         return Word.of(Exponential.of(rules.minBaseFee().toBigInteger(), excess, denominator));
     }
 
-    /** Returns the excess that remains after an idle period. */
+    /** Returns the excess that remains after this much time. */
     static long excessAfter(ChainRules rules, long excessGas, long millis) {
         long made = rules.targetGasPerSecond() / 1000 * Math.min(millis, Integer.MAX_VALUE);
         return Math.max(0, excessGas - made);

@@ -50,7 +50,7 @@ final class BulkSync {
     private long turnWaitedMillis;
     /**
      * The epoch that is still open here, although a peer that has sealed it sent all missing sequence numbers. This
-     * node may have the wrong branch of a fork, so it requests all events.
+     * node may have the wrong branch of a double-signer's events, so it requests all events.
      */
     private int incomplete = -1;
 

@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  * messages and blocks.
  *
  * <p>{@link #receive} passes events to {@link Consensus}, which validates and stores them and executes the blocks of
- * decided frames. An event with missing parents waits in {@link EventFetcher}. {@link #tick} does the timed work: it lets
- * {@link Emission} sign this validator's next event, unless a trusted peer is ahead, and requests missing events by ID
- * or in bulk. Every 500 ms it also sends this node's status to peers, tidies the pool and prunes history.
+ * decided frames. An event with missing parents waits in {@link EventFetcher}. {@link #tick} does the timed work: it
+ * lets {@link Emission} sign this validator's next event, unless a peer claims to be ahead and {@link SyncClaimTrust}
+ * believes it, and requests missing events by ID or in bulk. Every 500 ms it also sends this node's status to peers,
+ * tidies the pool and prunes history.
  *
  * <p>Sealing an epoch discards the waiting events and makes unconfirmed transactions available again. The chain's
  * durable state is in the store, and the constructor resumes by replaying the current epoch's events.
@@ -47,7 +48,6 @@ public final class ChainCore {
 
     private static final int MAX_IDS = EventArchive.MAX_IDS;
 
-    /** The dependencies of the core. */
     public record Surroundings(
             KeyValueStore store,
             Engine engine,
@@ -213,7 +213,7 @@ public final class ChainCore {
         }
     }
 
-    /** Applies the RPC's limits to transactions from peers. */
+    /** Applies the RPC's size, gas and fee limits to transactions from peers. */
     private boolean couldRun(SignedTransaction signed) {
         return signed.encoded().size() <= PoolLimits.MAX_TRANSACTION_BYTES
                 && Long.compareUnsigned(signed.transaction().gasLimit(), rules.blockGasLimit()) <= 0
@@ -323,7 +323,9 @@ public final class ChainCore {
         }
     }
 
-    /** Announces new events to peers. A node that does not validate also forwards its transactions. */
+    /**
+     * Announces new events to peers. A node that is not elected or has stopped signing also forwards its transactions.
+     */
     private void announce() {
         if (!unannounced.isEmpty()) {
             Message.Known known =
@@ -391,7 +393,6 @@ public final class ChainCore {
         return consensus.epoch();
     }
 
-    /** Returns the last status that each peer reported. */
     public Map<Long, Message.Standing> peers() {
         return Map.copyOf(peers);
     }

@@ -138,7 +138,7 @@ final class Consensus {
         return weights.quorum();
     }
 
-    /** Returns the events that no block has confirmed yet. */
+    /** Returns the events that no decided frame has confirmed yet. */
     Collection<SignedEvent> unconfirmed() {
         return unconfirmed.values();
     }
@@ -169,7 +169,7 @@ final class Consensus {
         }
     }
 
-    /** Validates an event and adds it to the DAG without storing it. */
+    /** Validates an event and adds it to the DAG. The caller stores it. */
     Verdict accept(SignedEvent event) {
         if (isOutdated()
                 || event.protocolVersion() != epoch.protocolVersion()
@@ -356,7 +356,6 @@ final class Consensus {
         return latest;
     }
 
-    /** Returns whether any unconfirmed event has transactions. */
     boolean hasUnconfirmedPayload() {
         return payloadsUnconfirmed > 0;
     }

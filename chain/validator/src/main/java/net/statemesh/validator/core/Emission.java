@@ -211,7 +211,7 @@ final class Emission {
     private List<SignedTransaction> payload(ElectedValidator self, int quotaBytes) {
         List<SignedTransaction> payload = new ArrayList<>();
         int bytes = quotaBytes;
-        // The pool drops a transaction that does not fit an empty event.
+        // Wait until the largest transaction fits, because the pool drops one that does not fit an empty event.
         if (bytes < PoolLimits.MAX_TRANSACTION_BYTES + SPARE_BYTES) {
             return payload;
         }
@@ -260,7 +260,7 @@ final class Emission {
         long waitedTurns = (nowMillis - turn.arrivedMillis()) / TURN_MILLIS;
         Word own = rank(turn.sender(), self.id());
         long before = consensus.epoch().validators().stream()
-                // A validator with weight 1 is new or silent, so it gets no turn of its own.
+                // A validator with weight 1 is new or silent, so the others do not wait for its turn.
                 .filter(other ->
                         other.weight() > 1 && rank(turn.sender(), other.id()).compareTo(own) < 0)
                 .count();

@@ -72,8 +72,8 @@ final class EventArchive {
     }
 
     /**
-     * Returns a part of a sealed epoch without the events that the peer already has. A peer that was briefly
-     * unavailable at the end of an epoch needs only a few.
+     * Returns a part of a sealed epoch, omitting events that the peer already has. A peer that was briefly unavailable
+     * at the end of an epoch needs only a few.
      */
     private Message.StreamPart endedPart(Message.StreamRequest request) {
         List<SignedEvent> events = new ArrayList<>();
@@ -90,7 +90,7 @@ final class EventArchive {
                     SignedEvent event = codec.readHead(Bytes.wrap(value));
                     readBytes[0] += value.length;
                     boolean isLast = readBytes[0] >= MAX_READ_BYTES;
-                    // The last event is always included, because the next part starts after it.
+                    // The event that reaches the read limit is always sent, because the next part starts after it.
                     if (isLast
                             || event.event().seq()
                                     > request.known().getOrDefault(event.event().creator(), 0)) {

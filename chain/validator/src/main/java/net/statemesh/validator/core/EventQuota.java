@@ -26,7 +26,7 @@ final class EventQuota {
     /** The payload that all validators together earn with each frame, shared by weight. */
     static final long BYTES_PER_FRAME = 4 << 20;
 
-    /** The events that a validator may create without any other. */
+    /** The events that a validator may create without progress by the others. */
     static final int FREE_EVENTS = 512;
 
     private static final int MIN_BYTES_PER_FRAME = 16 << 10;
@@ -34,7 +34,7 @@ final class EventQuota {
     private static final int MIN_SAVED_BYTES = 256 << 10;
     private static final int EVENTS_PER_FRAME = 16;
 
-    /** How many times as many events a validator may create as those with a third of the weight. */
+    /** Beyond its free and per-frame events, a validator may create this multiple of {@link #eventsOfOneThird}. */
     private static final int MAX_LEAD_FACTOR = 8;
 
     private record Balance(int frame, long bytes) {}

@@ -121,7 +121,7 @@ final class FrameExecution {
         }
     }
 
-    /** The next epoch, if a recovery in the network file ends the running one at the newest block. */
+    /** Seals the epoch and returns the next one, if a recovery in the network file names the newest block. */
     Optional<EpochRecord> recover(EpochRecord epoch) {
         return network.recoveries().stream()
                 .filter(each -> each.follows(ledger.head())

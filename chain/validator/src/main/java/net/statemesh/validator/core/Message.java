@@ -27,9 +27,10 @@ public sealed interface Message {
     record Wanted(List<EventId> ids) implements Message {}
 
     /**
-     * Requests an epoch's events that follow {@code after} in ID order.
+     * Requests an epoch's events in ID order.
      *
-     * @param known how many events of each validator the sender has, which the response omits
+     * @param after where to continue; ignored if the receiver is still in that epoch
+     * @param known how many events of each validator the sender has, which the response may omit
      */
     record StreamRequest(int epoch, EventId after, Map<Long, Integer> known) implements Message {}
 

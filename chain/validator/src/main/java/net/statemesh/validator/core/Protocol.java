@@ -13,7 +13,7 @@ import net.statemesh.ledger.block.Upgrade;
  * replays every epoch under the rules that it had.
  */
 public final class Protocol {
-    /** Cancun execution, and the system contracts of every genesis. */
+    /** Cancun execution, and the system contracts that a genesis installs. */
     public static final int V1 = 1;
 
     /** Osaka execution, new system contracts, no rewards for downtime, event quotas and block certificates. */

@@ -37,7 +37,10 @@ public record Recovery(long block, String blockHash, List<Long> removed) {
         return validators.stream().filter(each -> !removed.contains(each.id())).toList();
     }
 
-    /** Whether the stored chain has reached the block and has not continued with a recovery from it. */
+    /**
+     * Whether the stored chain has reached this block number without applying this recovery. False if those blocks are
+     * pruned.
+     */
     boolean conflictsWith(Reading store) {
         Header last = BlockStore.header(store, block);
         Header next = BlockStore.header(store, block + 1);

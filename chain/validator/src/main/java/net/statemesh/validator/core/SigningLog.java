@@ -9,7 +9,7 @@ import net.statemesh.evm.type.Bytes;
  * survives a power failure. It is used by one thread at a time, and checks nothing itself.
  */
 public interface SigningLog {
-    /** For a node that has no key. */
+    /** Records nothing, and so gives no protection. */
     SigningLog NONE = new SigningLog() {
         @Override
         public List<Bytes> events() {

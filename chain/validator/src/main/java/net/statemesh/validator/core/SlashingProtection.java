@@ -85,7 +85,10 @@ final class SlashingProtection {
         untrimmedBytes += event.encoded().size();
     }
 
-    /** A quorum has every confirmed event. The previous epoch is kept until then, because it may have ended on this node only. */
+    /**
+     * Drops the entries before the newest one that is confirmed, and so known to a quorum, or that is older than the
+     * previous epoch. The previous epoch may have ended on this node only.
+     */
     private void trim() {
         List<Bytes> events = log.events();
         for (int i = events.size() - 1; i > 0; i--) {

@@ -39,7 +39,7 @@ final class UpgradeVote {
         return seen;
     }
 
-    /** Reads the epoch's events only if enough signals have arrived at all. */
+    /** Whether the upgrade passes. It reads the stored events only if a quorum's signals have arrived. */
     boolean passes(EventId atropos, EpochRecord next) {
         return next.isQuorum(seen) && recount(atropos, next);
     }

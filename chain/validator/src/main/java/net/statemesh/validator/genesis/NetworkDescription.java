@@ -112,8 +112,8 @@ public record NetworkDescription(
     /**
      * The Time Tower settings.
      *
-     * @param discriminantBits the size of the discriminant, which is hashed from the description so that the
-     *     founders cannot choose it
+     * @param discriminantBits the size of the discriminant, which is hashed from the name and the rules so that the
+     *     founders cannot supply their own
      * @param rewardPerSlot the wei minted for all towers together
      */
     public record Towers(int discriminantBits, Word rewardPerSlot, TowerRules rules) {
@@ -231,7 +231,7 @@ public record NetworkDescription(
         }
         Genesis genesis = new Genesis(
                 chainId, startSeconds, rules.blockGasLimit(), rules.minBaseFee(), rulesHash(), 0, accounts, calls);
-        // On a development network, the accounts of the genesis need no admission for their towers.
+        // A faucet marks a development network, whose genesis accounts need no admission for their towers.
         List<SystemCall> migration = Network.migration(
                 towers != null,
                 founders.isEmpty() ? Address.ZERO : founders.getFirst().owner(),

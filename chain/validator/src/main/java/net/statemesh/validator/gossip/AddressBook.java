@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which peer addresses to dial, and when. Configured addresses are always due and never evicted. Addresses
- * learned from peers are retried with backoff, and newer ones may replace them once they fail. It is thread-safe.
+ * learned from peers are retried with backoff. Newer ones may replace them after one failure, or after many if they
+ * have ever worked. It is thread-safe.
  */
 final class AddressBook {
     static final int MAX_LEARNED = 256;
-    /** Most addresses that the peers of one public subnet may contribute. */
+    /** The most addresses that the peers of one public subnet may contribute. */
     static final int MAX_PER_SOURCE = 64;
     /** Longer names are not valid in DNS, and passing them on would make this node's greeting too large for its peers. */
     private static final int MAX_HOST_BYTES = 253;
@@ -125,7 +126,7 @@ final class AddressBook {
                 .toList();
     }
 
-    /** Returns addresses without recent failures, to share with peers. */
+    /** Returns addresses without recent failures, including untried ones, to share with peers. */
     synchronized List<PeerAddress> answering(int most) {
         return entries.values().stream()
                 .filter(each -> each.failures == 0)

@@ -4,7 +4,10 @@ package net.statemesh.validator.gossip;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a node that is not configured may connect, so that no single party takes all connections. */
+/**
+ * Decides whether a node that is not configured may connect, so that no single party takes all connections. The limits
+ * per subnet apply only to public addresses.
+ */
 final class PeerLimits {
     static final int MAX_PEERS = 64;
     /** The node dials this many peers even if inbound connections have reached {@link #MAX_PEERS}. */

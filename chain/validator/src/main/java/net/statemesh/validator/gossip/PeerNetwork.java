@@ -371,7 +371,6 @@ public final class PeerNetwork implements Outbox, AutoCloseable {
         return key.id();
     }
 
-    /** Returns this node's advertised address, or null. */
     public @Nullable PeerAddress own() {
         return own;
     }

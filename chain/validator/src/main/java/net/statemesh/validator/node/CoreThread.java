@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only thread that calls {@link ChainCore}. It runs queued work, and ticks the core after each item and every 5 ms
- * when idle. The queue is bounded, so producers block when the core falls behind. Any thread may add work. After a
- * failure or {@link #close}, queued work never runs.
+ * The only thread that calls {@link ChainCore} once the node has started. It runs queued work, and ticks the core after
+ * each item and every 5 ms when idle. The queue is bounded, so {@link #put} blocks when the core falls behind. Any
+ * thread may add work. After a failure or {@link #close}, queued work never runs.
  */
 final class CoreThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoreThread.class);
@@ -87,7 +87,7 @@ final class CoreThread implements AutoCloseable {
         }
     }
 
-    /** Blocks until the work is done or the thread has exited. */
+    /** Like {@link #put}, and then waits until the work is done or the thread has exited. */
     void putAndWait(Work work) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         put((chain, now) -> {

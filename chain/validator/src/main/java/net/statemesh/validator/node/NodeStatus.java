@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable snapshot of the core's status.
  *
  * @param highestBlock the highest block that any peer reports
- * @param isBehind whether peers are ahead
+ * @param isBehind see {@link ChainCore#isBehind}
  * @param trouble what keeps the node from working; null if it is healthy
  * @param disagreement why the last rejected event was rejected; null if there was none
  * @param refusedEvents the number of rejected events since the start
@@ -24,7 +24,6 @@ public record NodeStatus(
         @Nullable String disagreement,
         long refusedEvents,
         Condition condition) {
-    /** The status of a node in a normal condition. */
     public NodeStatus(
             EpochRecord epoch,
             long highestBlock,

@@ -37,7 +37,10 @@ final class Translator implements AutoCloseable {
         return new CodeCache(capacityBytes, this::translate);
     }
 
-    /** The first hot contract shows that the JVM will compile the interpreter, so it should see all instructions now. This keeps the work out of the start. */
+    /**
+     * Queues a compilation. The first one also queues {@link Training}, which shows the JIT compiler all instructions
+     * of the interpreter without slowing the start.
+     */
     private void translate(Runnable translation) {
         thread.execute(translation);
         if (!isTrained.getAndSet(true)) {

@@ -34,7 +34,10 @@ final class Admission {
         }
     }
 
-    /** The balance must cover all pending transactions together. A cheaper replacement need only cover itself, so a sender can always cancel. */
+    /**
+     * The balance must cover all pending transactions together. A replacement that costs no more need only cover
+     * itself, so a sender can always cancel.
+     */
     static void checkFunds(PooledTransaction added, SenderQueue queue, BigInteger balance)
             throws RefusedTransactionException {
         PooledTransaction replaced = queue.at(added.transaction.nonce());

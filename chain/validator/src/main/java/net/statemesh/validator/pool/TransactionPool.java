@@ -152,7 +152,7 @@ public final class TransactionPool {
         return queues.size();
     }
 
-    /** Sets the listener for added transactions, which must not block. */
+    /** Replaces the listener for added transactions. It must not block. */
     public synchronized void listen(Consumer<SignedTransaction> onAdded) {
         listener = onAdded;
     }
@@ -189,8 +189,8 @@ public final class TransactionPool {
     public record Room(long gas, int bytes, Word baseFee) {}
 
     /**
-     * Takes transactions for an event, highest tip first. {@code mayTake} decides whether it is this validator's turn
-     * for a relayed one.
+     * Takes transactions for an event, highest tip first, and drops any that exceeds the whole room while nothing is
+     * taken. {@code mayTake} decides whether it is this validator's turn for a relayed one.
      */
     public synchronized List<SignedTransaction> take(Room room, Predicate<Turn> mayTake) {
         lastBaseFee = room.baseFee();
@@ -235,8 +235,8 @@ public final class TransactionPool {
     }
 
     /**
-     * Marks the transactions of any validator's event as taken, and adds unknown ones. It applies no admission checks
-     * or limits.
+     * Marks the transactions of any validator's event as taken, and adds unknown ones unless their nonce is used or
+     * taken. It applies no admission checks or limits.
      */
     public synchronized void taken(List<SignedTransaction> transactions, long nowMillis) {
         for (SignedTransaction transaction : transactions) {
@@ -307,8 +307,9 @@ public final class TransactionPool {
     }
 
     /**
-     * Evicts transactions that cannot run, because they cost their senders nothing and must not crowd out others. They
-     * are evicted when they are old, or when the pool is three quarters full. The caller must call this often.
+     * Evicts transactions that a nonce gap or the base fee holds up, because they cost their senders nothing and must
+     * not crowd out others. They are evicted when they are old, or when the pool is three quarters full. The caller
+     * must call this often.
      */
     public synchronized void tidy(long nowMillis, Word baseFee) {
         lastBaseFee = baseFee;

@@ -13,7 +13,10 @@ import net.statemesh.validator.core.BlockListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notifies subscribers on its own thread, so that the node never waits for them. Any thread may call it. */
+/**
+ * Notifies subscribers on its own thread, so that the node never waits for them. A long backlog loses notifications.
+ * Any thread may call it.
+ */
 final class Announcer implements BlockListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
     /**

@@ -32,7 +32,6 @@ public interface Backend {
     /** Returns the next block's base fee, in wei per gas. */
     Word nextBaseFee();
 
-    /** Returns the minimum base fee. */
     Word leastBaseFee();
 
     default long blockGasLimit() {
@@ -46,7 +45,7 @@ public interface Backend {
 
     boolean isBehind();
 
-    /** Returns the highest block that a peer reports. */
+    /** Returns the highest block that a peer claims to have. */
     long highestBlock();
 
     int peerCount();

@@ -101,7 +101,7 @@ final class BlockReplay {
         List<SignedTransaction> transactions = BlockStore.transactions(chain.reading(), header.number());
         for (int i = 0; i < transactions.size() && (only == null || i <= only); i++) {
             SignedTransaction transaction = transactions.get(i);
-            // System calls without logs have no transaction, and run in between.
+            // Only system calls with logs have a transaction, from Osaka on. The others run in between.
             int callsBefore = transaction.isSystem() ? SystemCall.indexOf(transaction) : calls.size();
             calls.subList(nextCall, callsBefore).forEach(untraced::call);
             nextCall = Math.min(callsBefore + 1, calls.size());

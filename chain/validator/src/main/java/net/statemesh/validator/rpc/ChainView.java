@@ -42,7 +42,7 @@ final class ChainView implements AutoCloseable {
 
     /**
      * Returns the header that an argument names, or null if it does not exist. A missing argument means the latest
-     * block.
+     * block, and the number of a pruned block is an error.
      */
     @Nullable
     Header header(Arguments arguments, int index) throws RpcException {

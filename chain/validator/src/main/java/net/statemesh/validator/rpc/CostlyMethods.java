@@ -13,9 +13,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs expensive methods on two small FIFO thread pools, one for EVM calls and one for queries. They therefore delay
- * neither each other, cheap requests nor the core. A connection has one request running at a time, so a heavy client
- * mostly delays itself.
+ * Runs expensive methods on two small FIFO thread pools, one for EVM calls and one for queries. The two kinds therefore
+ * delay neither each other, cheap requests nor the core. A full queue refuses the request. A connection has one request
+ * running at a time, so a heavy client mostly delays itself.
  */
 final class CostlyMethods {
     /** The queue length of each pool. */

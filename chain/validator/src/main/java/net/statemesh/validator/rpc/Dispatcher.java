@@ -125,7 +125,7 @@ public final class Dispatcher {
         return batch(parsed, own);
     }
 
-    /** Responds in request order, which some clients rely on. */
+    /** Responds in request order, which some clients rely on. The limits are checked only between requests. */
     private byte @Nullable [] batch(JsonNode requests, OwnMethods own) {
         if (requests.isEmpty() || requests.size() > limits.batch) {
             return refusal(new RpcException(
@@ -277,7 +277,6 @@ public final class Dispatcher {
         }
     }
 
-    /** Returns the number of successful requests. */
     public long answered() {
         return answered.sum();
     }

@@ -29,7 +29,7 @@ final class FeeMethods {
     }
 
     void addTo(Map<String, Method> methods) {
-        // No tip is needed while blocks include all pending transactions.
+        // Always suggests a tip of zero, which suffices while blocks include all pending transactions.
         methods.put("eth_maxPriorityFeePerGas", (chain, arguments) -> JSON.textNode(Hex.number(0)));
         methods.put(
                 "eth_gasPrice", (chain, arguments) -> JSON.textNode(Hex.number(suggestedPrice(backend.nextBaseFee()))));

@@ -36,7 +36,9 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
     /** The most blocks scanned for one response. Blocks without a log of the addresses do not count. */
     static final long MAX_BLOCKS = 100_000;
 
-    /** The limit on the log data in one response. */
+    /**
+     * The limit on the log data in one response. The first block with matches may exceed it, and {@link #MAX_LOGS} too.
+     */
     private static final long MAX_DATA_BYTES = 32 << 20;
 
     /** How many candidate block numbers are loaded at a time. */
@@ -94,7 +96,6 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         return true;
     }
 
-    /** Returns the number of addresses and topics. */
     int terms() {
         return addresses.size() + topics.stream().mapToInt(Set::size).sum();
     }

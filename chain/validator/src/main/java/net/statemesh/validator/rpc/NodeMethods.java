@@ -154,7 +154,10 @@ final class NodeMethods {
         }
     }
 
-    /** Multicall3 and similar contracts have the same address on every chain because anyone can replay their deployment, which has no chain ID. */
+    /**
+     * Whether it looks like the deployment of Multicall3 or a similar contract. These have the same address on every
+     * chain because anyone can replay their deployment, which has no chain ID.
+     */
     private static boolean isKeylessDeployment(Transaction transaction) {
         return transaction.to().isEmpty()
                 && transaction.nonce() == 0

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges a connection's received bytes to a shared budget until their response is sent, and times out partial
- * requests. It is first in the pipeline, because a partial request also uses memory. All methods must be called on the
- * connection's event loop.
+ * Charges a connection's received bytes to a shared budget until all its requests have a response, and times out
+ * partial requests. It is first in the pipeline, because a partial request also uses memory. All methods must be called
+ * on the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
 final class PendingRequestBytes extends ChannelInboundHandlerAdapter {

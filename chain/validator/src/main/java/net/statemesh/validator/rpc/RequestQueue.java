@@ -7,9 +7,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the requests of one connection in order, each on a virtual thread. The connection is still read meanwhile,
- * because only that detects a disconnect, which interrupts the request. All methods must be called on the connection's
- * event loop.
+ * Runs the requests of one connection in order, each on a virtual thread. Unless {@link #MAX_WAITING} are queued, the
+ * connection is still read meanwhile, because only that detects a disconnect, which interrupts the request. All methods
+ * must be called on the connection's event loop.
  */
 final class RequestQueue {
     private static final int MAX_WAITING = 16;

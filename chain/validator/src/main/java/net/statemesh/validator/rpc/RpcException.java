@@ -23,7 +23,6 @@ public final class RpcException extends Exception {
         this(code, message, null);
     }
 
-    /** Creates an error with data, such as a contract's revert output. */
     RpcException(int code, String message, @Nullable String data) {
         super(message);
         this.code = code;

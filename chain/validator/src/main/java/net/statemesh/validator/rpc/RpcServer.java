@@ -106,7 +106,6 @@ public final class RpcServer implements AutoCloseable {
         }
     }
 
-    /** Sets up a connection's pipeline. */
     void prepare(Channel channel) {
         PendingRequestBytes bytes = new PendingRequestBytes(unanswered);
         RequestQueue requestQueue = new RequestQueue(channel, bytes);

@@ -90,7 +90,7 @@ final class Simulation {
         return warm;
     }
 
-    /** Refuses a request that the rules of the block do not allow. */
+    /** Refuses a request that the block's fork does not allow. */
     void requireValid(CallRequest request, long gas) throws RpcException {
         try {
             SenderChecks.checkFork(transaction(request, gas), context.fork());
@@ -178,7 +178,10 @@ final class Simulation {
         return payable.bitLength() < Long.SIZE ? Math.min(gas, payable.longValue()) : gas;
     }
 
-    /** Finds the least gas with which the transaction succeeds, by a binary search of bounded cost. */
+    /**
+     * Finds the least gas with which the transaction succeeds. The binary search has a bounded cost, so it can return
+     * more.
+     */
     long estimate(CallRequest request) throws RpcException {
         long high = gasFor(request);
         TransactionResult first = run(request, high, null);

@@ -42,7 +42,7 @@ final class Subscriptions implements Dispatcher.OwnMethods {
     private final Budget interests;
     /**
      * Notifications held back until the subscribe response is sent, because the client does not know the ID before
-     * that.
+     * that. Those beyond {@link #MAX_HELD} are lost.
      */
     private @Nullable List<byte[]> held;
 
@@ -112,7 +112,6 @@ final class Subscriptions implements Dispatcher.OwnMethods {
         List.copyOf(all.keySet()).forEach(this::forget);
     }
 
-    /** Sends the notifications for a stored block. */
     void appended(ExecutedBlock block) {
         all.forEach((id, subscription) -> {
             if (subscription.kind.equals("newHeads")) {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves requests and notifications over one WebSocket. A client that does not read them is disconnected. Handlers run
- * on the event loop, but request threads and the announcer also send.
+ * Serves requests and notifications over one WebSocket. The client is disconnected if it does not read them, or if the
+ * shared budget is used up. Handlers run on the event loop, but request threads and the announcer also send.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write means that the client is gone.
 final class WebSocketFrames extends SimpleChannelInboundHandler<WebSocketFrame> {

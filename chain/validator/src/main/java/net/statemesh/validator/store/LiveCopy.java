@@ -25,7 +25,7 @@ public final class LiveCopy {
 
     private LiveCopy() {}
 
-    /** Writes the copy into a folder that is empty or does not exist */
+    /** Writes the copy into a folder that is empty or does not exist. */
     public static void write(Path store, Path target) throws IOException {
         Files.createDirectories(target);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {

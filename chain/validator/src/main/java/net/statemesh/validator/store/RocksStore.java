@@ -323,7 +323,7 @@ public final class RocksStore implements KeyValueStore {
         }
     }
 
-    /** Waits for running operations. Later ones fail. */
+    /** Waits for running operations. Later ones fail, except for reads that the cache serves. */
     @Override
     public void close() {
         lifetime.writeLock().lock();
