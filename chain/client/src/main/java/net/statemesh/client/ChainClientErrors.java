@@ -9,7 +9,7 @@ public final class ChainClientErrors {
     /** The key of a validator, an operator or a node cannot be used. */
     public static final ErrorCode BAD_KEY = new ErrorCode("SM-CHAIN-004", ErrorKind.USER);
 
-    /** No chain node is known, or it is unavailable. */
+    /** No chain node is known, or it is unavailable or syncing. */
     public static final ErrorCode NO_CHAIN = new ErrorCode("SM-CHAIN-005", ErrorKind.PLATFORM);
 
     /** The chain has refused a request. */

@@ -23,7 +23,7 @@ import net.statemesh.evm.type.Word;
  *
  * @param genesis the hash of block 0, which identifies the chain
  * @param time the block's timestamp
- * @param epochEnd the latest end of the epoch, in chain time
+ * @param epochEnd the scheduled end of the epoch, in chain time
  */
 public record ChainState(
         ChainClient node,

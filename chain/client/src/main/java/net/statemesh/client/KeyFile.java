@@ -77,7 +77,7 @@ public final class KeyFile {
         return address(file, () -> passwordFromEnvironment(file), KeyFile::log);
     }
 
-    /** Returns the address that a keystore states, unverified. Asks for the password only if it states none. */
+    /** Returns the address that a keystore states, unverified, or else derives it from the key. */
     public static Address address(Path file, Supplier<String> password, Consumer<String> warnings) {
         String text = text(file);
         try {

@@ -38,7 +38,6 @@ public final class SignedText {
                 .recover(digest(text), yParity, Word.ofHex("0x" + parts.group(1)), Word.ofHex("0x" + parts.group(2)));
     }
 
-    /** Returns the hash that is signed. */
     public static Word digest(String text) {
         return Keccak256.hash(("\031Ethereum Signed Message:\n" + text.getBytes(UTF_8).length + text).getBytes(UTF_8));
     }

@@ -7,11 +7,11 @@ import java.util.function.LongSupplier;
 import net.statemesh.api.error.StateMeshException;
 
 /**
- * Reads the chain's state from one of several nodes, and fails over when that node fails or stops advancing. It is not
- * thread-safe.
+ * Reads the chain's state from one of several nodes. It tries the next at once if a node fails or is syncing, and at
+ * the following call if it has stalled. It is not thread-safe.
  */
 public final class TowerRegistry {
-    /** Longer than the block interval of a live chain. */
+    /** Longer than the default block interval. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(6);
 
     private final List<ChainClient> nodes;
@@ -20,7 +20,6 @@ public final class TowerRegistry {
     private long block = -1;
     private long movedNanos;
 
-    /** Creates a reader for one or more JSON-RPC URLs. */
     public TowerRegistry(List<String> urls) {
         this(urls, System::nanoTime);
     }
