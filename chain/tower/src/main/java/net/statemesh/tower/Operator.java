@@ -25,8 +25,8 @@ import net.statemesh.evm.type.Word;
  * Holds the keys of one machine's tower and sends its transactions. It is immutable.
  *
  * <p>{@link #offer} uses the nonce of the chain state that prompted it. Offers for the same state therefore exclude
- * each other, even if they are sent after a crash, by a cloned machine or through a lagging node. One is executed, and
- * the others cost nothing.
+ * each other, even if they are sent after a crash, by a cloned machine or through a lagging node. At most one is
+ * executed, and the others cost nothing.
  */
 public final class Operator {
     /** The key file, in the tower's folder, of the account that pays and earns. */
@@ -170,7 +170,7 @@ public final class Operator {
         try {
             send(chain, input, valueWei, chain.nonce(address()), bid);
         } catch (StateMeshException e) {
-            // These standard Ethereum errors mean that a transaction already has this nonce.
+            // These errors mean that a transaction already has this nonce.
             if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
                     .noneMatch(e.sentence()::contains)) {
                 throw e;

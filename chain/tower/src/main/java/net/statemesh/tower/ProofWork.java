@@ -32,7 +32,7 @@ final class ProofWork {
     private final TowerTask task;
     private final BooleanSupplier isWanted;
 
-    /** Creates the job. Once {@code isWanted} returns false, it saves a checkpoint and throws CancellationException. */
+    /** Once {@code isWanted} returns false, the job saves a checkpoint and throws CancellationException. */
     ProofWork(TowerFolder folder, TowerTask task, BooleanSupplier isWanted) {
         this.folder = folder;
         this.task = task;

@@ -6,7 +6,7 @@ import net.statemesh.api.error.ErrorKind;
 
 /** The error codes of the Tower Service. */
 public final class TowerErrors {
-    /** The configuration of the Tower Service cannot be used. */
+    /** The configuration is invalid, or its status address cannot be bound. */
     public static final ErrorCode BAD_CONFIG = new ErrorCode("SM-TOWER-003", ErrorKind.USER);
 
     /** The tower's folder is in use, is not writable, or has a newer format. */

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the tower's health to the log, {@code /readyz} and {@code /metrics}. One thread updates it, and any thread
- * may read it.
+ * Reports the tower's health to the log, {@code /readyz} and {@code /metrics}. Readiness does not require being
+ * elected. One thread updates it, and any thread may read it.
  */
 final class TowerHealth implements MeterBinder {
     private static final Logger LOG = LoggerFactory.getLogger(TowerHealth.class);
