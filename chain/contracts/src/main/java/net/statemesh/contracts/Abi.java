@@ -34,7 +34,7 @@ public final class Abi {
                 ABIJSON.parseNormalFunctions(contract.abi()).stream().collect(Collectors.groupingBy(Function::getName));
     }
 
-    /** The input of a call. */
+    /** Encodes a call. */
     public Bytes call(String name, Object... arguments) {
         Function function = function(name, arguments.length);
         return Bytes.wrap(function.encodeCall(tuple(function.getInputs(), List.of(arguments)))

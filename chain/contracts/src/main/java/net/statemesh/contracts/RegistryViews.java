@@ -12,7 +12,7 @@ import net.statemesh.evm.type.Bytes;
 
 /** Reads {@link ContractsV2#REGISTRY} in one state of the chain. */
 public final class RegistryViews {
-    /** This many entries of the greatest size cost about 10 million gas, which every node grants a call. */
+    /** This many entries of the greatest size cost about 10 million gas, a tenth of the default limit. */
     private static final int PAGE = 40;
 
     private final UnaryOperator<Bytes> contract;

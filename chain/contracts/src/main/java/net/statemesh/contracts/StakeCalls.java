@@ -47,7 +47,6 @@ public final class StakeCalls {
         return ABI.call("reactivate", validator);
     }
 
-    /** The proof is that of {@link #possessionProof}. */
     public static Bytes changeSigner(long validator, Address signer, Bytes possessionProof) {
         return ABI.call("changeSigner", validator, signer, possessionProof);
     }

@@ -11,7 +11,7 @@ import net.statemesh.evm.type.Word;
 
 /** Reads {@link ContractsV2#STAKING} in one state of the chain. */
 public final class StakeViews {
-    /** This many requests cost about 10 million gas, which every node grants a call. */
+    /** This many requests cost about 10 million gas, a tenth of the default limit. */
     private static final int PAGE = 4_000;
 
     private final UnaryOperator<Bytes> contract;

@@ -12,7 +12,7 @@ import net.statemesh.evm.type.Word;
  * come from {@link SystemContracts#SYSTEM}.
  */
 public final class StakingCalls {
-    /** The topic of the event that makes the node end the epoch with that block. */
+    /** The topic of the event that makes the node end the epoch after the decided frame's transactions. */
     public static final Word EPOCH_SEAL_REQUESTED = Abi.hash("EpochSealRequested()");
 
     /** Later versions keep these functions, except for {@code initialize}. */
@@ -45,7 +45,7 @@ public final class StakingCalls {
     /**
      * A validator's activity in an epoch.
      *
-     * @param activeBlocks the number of blocks in which it took part
+     * @param activeBlocks the number of decided frames that confirmed one of its events
      * @param doubleSigned whether it provably signed conflicting events
      */
     public record Performance(long id, long activeBlocks, boolean doubleSigned) {}
@@ -77,10 +77,10 @@ public final class StakingCalls {
     }
 
     /**
-     * Seals an epoch in its last block, before user transactions. The call's value is the minted reward.
+     * Seals an epoch in its last block. The call's value is the minted reward.
      *
      * @param epoch the epoch that ends, counted from 1
-     * @param blocks its number of blocks
+     * @param blocks its number of decided frames
      * @param performances in any order; missing validators count as inactive, and earlier offenses may be included
      */
     public static Bytes sealEpoch(long epoch, long blocks, List<Performance> performances) {
@@ -93,7 +93,10 @@ public final class StakingCalls {
                         .toList());
     }
 
-    /** Removes validators from the running set at once, to recover from a lost quorum. It needs version 2, and ignores other ids. */
+    /**
+     * Removes validators from the running set at once, to recover from a lost quorum. It needs version 2, ignores other
+     * ids, and never removes the last validator.
+     */
     public static Bytes deactivate(List<Long> ids) {
         return StakeCalls.ABI.call("deactivate", ids);
     }

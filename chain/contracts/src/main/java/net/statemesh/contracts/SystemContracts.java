@@ -3,7 +3,10 @@ package net.statemesh.contracts;
 
 import net.statemesh.evm.type.Address;
 
-/** The contracts of every genesis. This is version 1, whose bytecode never changes; {@link ContractsV2} replaces it at the same addresses. */
+/**
+ * The contracts of a genesis, in which the faucet and the towers are optional. This is version 1, whose bytecode never
+ * changes; {@link ContractsV2} replaces all but the faucet at the same addresses.
+ */
 public final class SystemContracts {
     /** The caller of functions that only the node may call. */
     public static final Address SYSTEM = Address.ofHex("0xfffffffffffffffffffffffffffffffffffffffe");

@@ -84,7 +84,7 @@ public final class TowerCalls {
         return ABI.call("beginSlot");
     }
 
-    /** Seals an epoch in its last block. */
+    /** Starts a judgement in an epoch's last block, unless one is running or too few slots have passed. */
     public static Bytes sealEpoch(long epoch) {
         return ABI.call("sealEpoch", epoch);
     }

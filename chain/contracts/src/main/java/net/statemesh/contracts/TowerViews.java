@@ -15,7 +15,7 @@ import net.statemesh.vdf.Discriminant;
  * Reads {@link SystemContracts#TIME_TOWERS} at one chain state. Malformed output causes an IllegalArgumentException.
  */
 public final class TowerViews {
-    /** Towers per call. A page costs about 10 million gas, which every node allows. */
+    /** Towers per call. A page costs about 10 million gas, a tenth of the default limit. */
     private static final int PAGE = 400;
 
     private final UnaryOperator<Bytes> contract;
