@@ -237,7 +237,7 @@ public final class Ledger {
         head = parent;
     }
 
-    /** Prunes at most {@code most} of the oldest states before {@code block}. */
+    /** Prunes at most {@code most} of the oldest states before {@code block}. Rollback cannot reach them afterwards. */
     public void forgetStatesBefore(long block, int most) {
         long oldest = oldestState(store);
         long last = Math.min(Math.min(block, head.number()), oldest + most);

@@ -15,7 +15,7 @@ import net.statemesh.evm.type.Word;
  * A block header in Ethereum's Cancun format. The uncles hash and the nonce are constant.
  *
  * @param difficulty 0, except in block 0 of some imported chains
- * @param extraData the atropos on a StateMesh chain
+ * @param extraData on a StateMesh chain, the atropos if a decided frame produced the block
  * @param baseFee in wei per gas
  */
 public record Header(

@@ -63,7 +63,6 @@ public final class Upgrades {
         return new Upgrade(forkAt(reading, block), code);
     }
 
-    /** Records the upgrade of a new block. */
     public static void write(Reading reading, Header block, Upgrade upgrade, Writes writes) {
         List<byte[]> forks = new ArrayList<>(items(reading, FORKS));
         byte[] when = Keys.join(Keys.of(block.number()), Keys.of(block.timestampSeconds()));

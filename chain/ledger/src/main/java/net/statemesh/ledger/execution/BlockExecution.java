@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps of one block on the EVM. Block building, replays and traces share these steps. It is not thread-safe.
- * The order is {@link #prepare}, {@link #begin}, transactions, {@link #end}; the caller commits the journal.
+ * A block's order is {@link #prepare}, {@link #begin}, transactions, {@link #end}; the caller commits the journal.
  */
 public final class BlockExecution {
     /** The beacon roots contract (EIP-4788), which is called only if the chain has it. */
@@ -152,7 +152,6 @@ public final class BlockExecution {
         return receipt(result.isSuccess(), result.gasUsed(), result.logs());
     }
 
-    /** Returns the next receipt of the block. */
     Receipt receipt(boolean isSuccess, long gas, List<Log> logs) {
         gasUsed += gas;
         Receipt receipt = new Receipt(isSuccess, gas, gasUsed, logCount, logs);

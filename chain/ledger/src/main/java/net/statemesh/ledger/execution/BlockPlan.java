@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param baseFee in wei per gas
  * @param calls the system calls, which precede the transactions
- * @param transactions in execution order; invalid ones are skipped
+ * @param transactions in execution order; invalid ones are skipped, and a full block leaves the rest
  * @param upgrade null if the block keeps the rules and the code of its parent
  */
 public record BlockPlan(
@@ -94,7 +94,6 @@ public record BlockPlan(
                 null);
     }
 
-    /** Returns the same plan for a block that begins with an upgrade. */
     public BlockPlan with(Upgrade change) {
         return new BlockPlan(
                 timestampSeconds,

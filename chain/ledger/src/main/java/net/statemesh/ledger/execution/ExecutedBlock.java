@@ -12,6 +12,7 @@ import net.statemesh.ledger.block.SignedTransaction;
  * The result of executing a plan.
  *
  * @param calls the outcomes of the system calls
+ * @param transactions the included ones, preceded from Osaka on by one for each system call with logs
  * @param skipped transactions that were invalid in this state
  * @param taken how many of the plan's transactions were included or skipped; the rest belong in the next block
  */
