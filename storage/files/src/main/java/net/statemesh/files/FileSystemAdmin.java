@@ -27,7 +27,10 @@ import net.statemesh.files.store.ObjectStore;
 import net.statemesh.files.store.S3Store;
 import net.statemesh.files.wire.Channel;
 
-/** Administers a file system through its metadata service. Each call uses a new connection, so an instance outlives restarts of the service. */
+/**
+ * Administers a file system through its metadata service. Each call uses a new connection, so an instance outlives
+ * restarts of the service.
+ */
 public final class FileSystemAdmin implements AutoCloseable {
     /** How long garbage collection waits before it marks a new object as dead, and again before it deletes it. */
     public static final Duration DEFAULT_GRACE = Duration.ofDays(1);
@@ -74,7 +77,7 @@ public final class FileSystemAdmin implements AutoCloseable {
     /**
      * Checks a snapshot of the file system, while it stays in use.
      *
-     * @param path the file or directory to check; only {@code /} also checks link counts and usage
+     * @param path the file or directory to check; only {@code /} also checks usage and the link counts of files
      * @param readData whether every block is downloaded and authenticated
      * @param repair whether wrong usage counters are corrected
      */
@@ -84,7 +87,10 @@ public final class FileSystemAdmin implements AutoCloseable {
                 .report();
     }
 
-    /** Deletes the objects that an earlier run found unreferenced at least {@code grace} ago. After any error, it deletes nothing. */
+    /**
+     * Marks the unreferenced objects older than {@code grace}, and deletes those that an earlier run marked at least
+     * that long ago. An error stops the run.
+     */
     public GcReport gc(boolean dryRun, Duration grace) {
         if (grace.isNegative()) {
             throw FilesErrors.config("The grace period", grace, "0 or more");

@@ -17,7 +17,10 @@ import net.statemesh.files.store.Label;
 import net.statemesh.files.store.ObjectStore;
 import net.statemesh.files.store.S3Store;
 
-/** Operations on a bucket that need no metadata service. A bucket that cannot be used fails with {@link FilesErrors#BUCKET}. */
+/**
+ * Operations on a bucket that need no metadata service. A bucket that cannot be used fails with
+ * {@link FilesErrors#BUCKET}.
+ */
 public final class FileSystems {
     private static final int PROBE_BYTES = 64;
 
@@ -37,7 +40,10 @@ public final class FileSystems {
         return with(access, FileSystems::content);
     }
 
-    /** Checks the bucket and creates the file system's keys. If the folder already holds a file system, the passphrase must open it. */
+    /**
+     * Checks the bucket and creates the file system's keys. If the folder already holds a file system, the passphrase
+     * must open it.
+     */
     public static void format(FileSystemAccess access) {
         with(access, store -> format(store, access.passphrase()));
     }
@@ -47,7 +53,10 @@ public final class FileSystems {
         with(access, store -> Label.read(store).unlock(access.passphrase()));
     }
 
-    /** Deletes the objects of the file system, and no others. Its metadata service must have stopped. A repeated call does nothing. */
+    /**
+     * Deletes the objects of the file system, and no others. The caller must stop its metadata service first. A
+     * repeated call does nothing.
+     */
     public static void erase(FileSystemAccess access) {
         with(access, store -> {
             Optional<Label> label = Label.find(store);

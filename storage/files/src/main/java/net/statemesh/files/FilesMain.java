@@ -16,7 +16,9 @@ import net.statemesh.files.config.MountFolder;
 import net.statemesh.files.config.ServiceConfig;
 import net.statemesh.files.model.Quota;
 
-/** The entry point of the metadata service, of a mount's daemon, and of the administrative commands, which print JSON. */
+/**
+ * The entry point of the metadata service, of a mount's daemon, and of the administrative commands, which print JSON.
+ */
 public final class FilesMain {
     private static final String USAGE =
             "serve SERVICE.json ACCESS.json, daemon STATE-FOLDER, or status|backup|quota|fsck|gc HOST:PORT ACCESS.json ...";
@@ -31,7 +33,9 @@ public final class FilesMain {
         System.exit(run(List.of(args)));
     }
 
-    /** Returns the exit code. A failure is printed as the JSON of a {@link Failure}, and as text on the error stream. */
+    /**
+     * Returns the exit code. A failure is printed as the JSON of a {@link Failure}, and as text on the error stream.
+     */
     public static int run(List<String> args) {
         try {
             execute(args);
@@ -43,7 +47,6 @@ public final class FilesMain {
         }
     }
 
-    /** Like {@link #run}, but throws {@link StateMeshException}. */
     public static void execute(List<String> args) {
         // The JDK keeps only five idle connections to a host, fewer than read-ahead uses.
         System.getProperties().putIfAbsent("http.maxConnections", "32");

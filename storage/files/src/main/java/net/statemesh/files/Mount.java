@@ -31,8 +31,9 @@ import net.statemesh.machine.AtomicFile;
 /**
  * Starts, restarts and stops one mount. It needs root.
  *
- * <p>A mount has two processes. The <em>holder</em> is a detached shell that mounts, keeps {@code /dev/fuse} open, and starts the daemon again whenever it
- * exits, so the mount outlives both the daemon and the caller. All state is in the folder, which holds secrets and is best on tmpfs.
+ * <p>A mount has two processes. The <em>holder</em> is a detached shell that mounts, keeps {@code /dev/fuse} open, and
+ * restarts the daemon until the unmount, so the mount outlives both the daemon and the caller. All state is in the
+ * folder, which holds secrets and is best on tmpfs.
  */
 public final class Mount {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
@@ -64,7 +65,10 @@ public final class Mount {
         this(stateFolder, List.of());
     }
 
-    /** The prefix is a command that runs the holder, for example in another cgroup. It must keep the PID and mount namespaces. */
+    /**
+     * The prefix is a command that runs the holder, for example in another cgroup. It must keep the PID and mount
+     * namespaces.
+     */
     public Mount(Path stateFolder, List<String> holderPrefix) {
         folder = new MountFolder(stateFolder.toAbsolutePath().normalize());
         this.holderPrefix = List.copyOf(holderPrefix);
@@ -89,8 +93,9 @@ public final class Mount {
     }
 
     /**
-     * Mounts the file system, or throws the daemon's error and leaves nothing mounted. If the mount is running with other settings, its daemon is
-     * restarted with these. The mount point, the bucket URL and {@code readOnly} cannot change while it runs.
+     * Mounts the file system, or throws the daemon's error and undoes the mount. A running mount stays mounted, and its
+     * daemon restarts if the settings differ. Its mount point, its bucket URL, {@code readOnly} and whether it has a
+     * service cannot change.
      *
      * @param daemonCommand runs {@code FilesMain}; the arguments {@code daemon STATE-FOLDER} are appended
      */
@@ -116,8 +121,8 @@ public final class Mount {
     }
 
     /**
-     * Like {@link #start}, but returns as soon as the kernel has the mount. System calls wait for the daemon, which keeps trying to open the file
-     * system. {@link #failure} tells why it cannot.
+     * Like {@link #start}, but returns as soon as the kernel has the mount. System calls wait for the daemon, which
+     * keeps trying to open the file system. {@link #failure} tells why it cannot.
      */
     public void startDetached(MountConfig config, FileSystemAccess access, List<String> daemonCommand)
             throws IOException, InterruptedException {
@@ -169,7 +174,7 @@ public final class Mount {
         return holder().isPresent() && KernelMount.isMounted(config().mountPoint());
     }
 
-    /** Replaces the daemon after it has committed all buffered writes. Open files and locks stay valid. */
+    /** Replaces the daemon, which first tries to commit its buffered writes. Open files and locks stay valid. */
     public void restart() throws IOException, InterruptedException {
         long previous = readPid(folder.ready());
         terminateDaemon();
@@ -181,7 +186,7 @@ public final class Mount {
         holder().stream().flatMap(ProcessHandle::children).forEach(ProcessHandle::destroy);
     }
 
-    /** Unmounts and waits for the daemon, which runs until the last bind mount is gone. It does nothing if nothing is mounted. */
+    /** Unmounts, unless the mount is in use, and waits for the daemon, which runs until the last bind mount is gone. */
     public void stop() throws IOException, InterruptedException {
         if (Files.exists(folder.config())) {
             KernelMount.unmount(config().mountPoint(), false);
@@ -217,7 +222,7 @@ public final class Mount {
         clear();
     }
 
-    /** Returns the daemon, if it serves requests. */
+    /** Returns the daemon, if it has opened the file system. */
     public Optional<ProcessHandle> daemon() throws IOException {
         long pid = readPid(folder.ready());
         return holder().stream()
@@ -226,7 +231,7 @@ public final class Mount {
                 .findFirst();
     }
 
-    /** Returns whether the settings of the running mount have changed. */
+    /** Stores the settings, and returns whether they have changed. */
     private boolean update(MountConfig config, FileSystemAccess access, List<String> daemonCommand) throws IOException {
         MountConfig running = config();
         if (!running.mountPoint().equals(config.mountPoint())

@@ -35,7 +35,10 @@ import net.statemesh.machine.AtomicFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process behind a mount. It serves the kernel at once, and opens the file system in the background, for as long as that takes. */
+/**
+ * The process behind a mount. It serves the kernel at once, and opens the file system in the background, for as long as
+ * that takes.
+ */
 final class MountDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(MountDaemon.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));

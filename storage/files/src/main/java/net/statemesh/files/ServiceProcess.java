@@ -105,7 +105,10 @@ final class ServiceProcess {
         LOG.info("The metadata service of {} listens on port {}.", access.url(), service.port());
     }
 
-    /** The home folder keeps a copy of the label and the URL, so the service can restart while the bucket is unreachable. */
+    /**
+     * The home folder keeps a copy of the label and the URL, so the service can restart while the bucket is
+     * unreachable.
+     */
     private Keys unlock(ObjectStore store) throws IOException {
         Path homeFile = config.home().resolve("file-system.json");
         Home home = Files.exists(homeFile) ? ConfigFiles.read(homeFile, Home.class) : null;

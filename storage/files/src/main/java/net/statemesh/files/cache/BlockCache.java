@@ -12,7 +12,10 @@ import net.statemesh.files.model.LruCache;
 import net.statemesh.files.store.DamagedBlockException;
 import org.jspecify.annotations.Nullable;
 
-/** Returns plain blocks from memory, from the disk cache or from the bucket. Concurrent reads of one block share a request. */
+/**
+ * Returns plain blocks from memory, from the disk cache or from the bucket. Concurrent reads of one block share a
+ * request.
+ */
 public final class BlockCache {
     private static final int MAX_PREFETCHES = 8;
     private static final int MAX_DOWNLOADS = 12;
@@ -65,7 +68,7 @@ public final class BlockCache {
         }
     }
 
-    /** Keeps a block that this mount has just uploaded. */
+    /** Puts a newly uploaded block into the disk cache. */
     public void keep(Bytes id, byte[] sealed) {
         disk.put(id, sealed);
     }

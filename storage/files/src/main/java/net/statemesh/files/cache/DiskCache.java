@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypted blocks on a local disk, one file each, with the least recently used ones removed first. The reader authenticates each block, so the
- * files need no sync, and a full or broken disk only causes misses.
+ * Encrypted blocks on a local disk, one file each, with the least recently used ones removed first. The reader
+ * authenticates each block, so the files need no sync, and a full or broken disk only causes misses.
  */
 public final class DiskCache {
     private static final Logger LOG = LoggerFactory.getLogger(DiskCache.class);

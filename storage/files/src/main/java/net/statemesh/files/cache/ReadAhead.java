@@ -3,7 +3,10 @@ package net.statemesh.files.cache;
 
 import net.statemesh.files.model.Block;
 
-/** Detects sequential reads of one file. The window doubles with each slot that is read in order, and closes after a seek. */
+/**
+ * Detects sequential reads of one file. The window doubles with each slot (an aligned MiB) that is read in order, and
+ * closes after a seek.
+ */
 public final class ReadAhead {
     private long slot = -1;
     private long windowBytes;

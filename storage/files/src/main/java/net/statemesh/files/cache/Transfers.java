@@ -17,7 +17,10 @@ import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.store.DamagedBlockException;
 import net.statemesh.s3.S3Failure;
 
-/** Runs requests to the bucket on other threads, and repeats them until a deadline. The callers apply a {@link TransferLimit}. */
+/**
+ * Runs requests to the bucket on other threads, and repeats them after transient failures until a deadline. It does not
+ * limit their number.
+ */
 public final class Transfers {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
@@ -38,7 +41,9 @@ public final class Transfers {
         return CompletableFuture.supplyAsync(() -> repeat(transfer, deadline), threads);
     }
 
-    /** Fails with EIO when the timeout has passed, and with ESTALE if the object is gone, changed or damaged. */
+    /**
+     * Fails with EIO after a timeout or a permanent error, and with ESTALE if the object is gone, changed or damaged.
+     */
     public <T> T await(Future<T> transfer) {
         try {
             return transfer.get(timeout.plus(BACKOFF.longest()).toNanos(), TimeUnit.NANOSECONDS);

@@ -25,13 +25,16 @@ import net.statemesh.files.store.Pack;
 
 /** Makes buffered pieces durable: first the data, then in one transaction the extents and the size. */
 record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers transfers, TransferLimit uploadLimit) {
-    /** A smaller commit travels with its metadata, which saves a request to the bucket. The service packs it into a shared object later. */
+    /**
+     * A commit up to this size travels with its metadata, which saves a request to the bucket. The service packs it
+     * into a shared object later.
+     */
     private static final int MAX_STAGED_COMMIT_BYTES = 128 << 10;
 
     /** When an overwrite splits a staged block, each part stores the whole block. Small blocks limit that cost. */
     private static final int STAGED_BLOCK_BYTES = 16 << 10;
 
-    /** For all files together. */
+    /** Concurrent uploads, for all files together. */
     static final int MAX_UPLOADS = 6;
 
     private static final int MAX_ATTEMPTS = 3;

@@ -16,8 +16,9 @@ import net.statemesh.files.model.RangeLock;
 import net.statemesh.files.model.Request;
 
 /**
- * A mount's side of flock(2) and fcntl(2) locks. A lock is also a point of consistency: buffered writes are committed before any lock changes,
- * and the kernel's pages are dropped after a lock is taken if another mount has changed the file.
+ * A mount's side of flock(2) and fcntl(2) locks. A lock is also a point of consistency: a file's buffered writes are
+ * committed before its locks change, and the kernel's pages are dropped after a lock is taken if another mount has
+ * changed the file.
  */
 final class FileLocks {
     /** Each waiter occupies a worker thread of the daemon. */
@@ -90,7 +91,10 @@ final class FileLocks {
         }
     }
 
-    /** Releases locks after committing the writes that they guard. If those fail, they are discarded, and the locks are released anyway. */
+    /**
+     * Releases locks after committing the file's writes. A failed commit discards the writes, and the locks are
+     * released anyway.
+     */
     void release(long inode, Request request) {
         countReleases(1);
         try {
@@ -106,7 +110,10 @@ final class FileLocks {
         }
     }
 
-    /** The kernel releases a flock only after close(2) has returned, so the next attempt of the same script may overtake that. */
+    /**
+     * Waits briefly for releases in progress. The kernel releases a flock after close(2) has returned, so the process's
+     * next attempt can overtake the release.
+     */
     private boolean wasReleasedMeanwhile(long seen) {
         Monitors.await(this, () -> releasing == 0, INTERRUPT_CHECK.multipliedBy(CHECKS_PER_RETRY));
         return unlocks() != seen;

@@ -17,8 +17,9 @@ import net.statemesh.files.fuse.MappedFile;
 import net.statemesh.files.model.Errno;
 
 /**
- * The open files of a mount. The table is a mapped file, so the next daemon knows which files are open, which hold locks, and which have lost
- * buffered writes. A handle that has lost a write or a lock fails until it is closed.
+ * The open files of a mount. The table is a mapped file, so the next daemon knows which files are open, which hold
+ * locks, and which have lost buffered writes. A handle that has lost a write or a lock can no longer write, sync or
+ * lock. Only a lost lock also fails reads.
  */
 final class Handles {
     static final int WRITABLE = 1;
@@ -108,7 +109,7 @@ final class Handles {
                         set(handle, FLAGS, (get(handle, FLAGS) & ~flag) | (handles.contains(handle) ? flag : 0)));
     }
 
-    /** Records that buffered writes of a file are lost. */
+    /** Fails every open handle of a file whose buffered writes are lost. */
     synchronized void fail(long inode, Errno errno) {
         of(inode).forEach(handle -> set(handle, ERRNO, errno.number()));
         markOnly(inode, DIRTY, List.of());
@@ -135,7 +136,10 @@ final class Handles {
         }
     }
 
-    /** A lock may guard any file, so the whole mount stays read-only while a process believes that it holds a lock that is lost. */
+    /**
+     * A lock may guard any file, so the whole mount stays read-only while a process believes that it holds a lock that
+     * is lost.
+     */
     synchronized void requireUnfenced() {
         if (!withLostLocks.isEmpty()) {
             throw Errno.EIO.because("the mount accepts no changes until the " + withLostLocks.size()

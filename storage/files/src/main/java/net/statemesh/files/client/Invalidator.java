@@ -18,9 +18,10 @@ import net.statemesh.files.model.Fact;
 /**
  * Passes the changes of other mounts on to the kernel, and then acknowledges them.
  *
- * <p>Dropping a name needs the directory's lock in the kernel. A local operation may hold it while it waits for the other mount's
- * acknowledgement, which waits for ours in the same way. The acknowledgement therefore waits only briefly. Until the name is dropped, opening the
- * inode that it referred to fails with ESTALE, which makes the kernel look the name up again.
+ * <p>Dropping a name needs the directory's lock in the kernel. A local operation may hold it while it waits for the
+ * other mount's acknowledgement, which waits for ours in the same way. The acknowledgement therefore waits only
+ * briefly. Until the name is dropped, opening the inode that it referred to fails with ESTALE, which makes the kernel
+ * look the name up again.
  */
 final class Invalidator implements AutoCloseable {
     private static final Duration NAME_WAIT = Duration.ofMillis(50);
@@ -72,7 +73,7 @@ final class Invalidator implements AutoCloseable {
         }
     }
 
-    /** The inode has just been reached by a current name, and must open. */
+    /** Lets an inode open again, because a current name has just reached it. */
     void onLookup(long inode) {
         staleNames.remove(inode);
     }

@@ -10,7 +10,10 @@ import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.Fact;
 import org.jspecify.annotations.Nullable;
 
-/** The client's view of its leases. It counts each from when the request was sent, so it always ends before the service's count does. */
+/**
+ * The client's view of its cache lease. It counts from when the request was sent, so the lease ends here before it does
+ * at the service.
+ */
 final class Leases {
     /** How long reads wait for a renewal before they regard the service as unreachable. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -62,7 +65,7 @@ final class Leases {
                 + TimeUnit.MILLISECONDS.toNanos(current.lease().cacheMillis());
     }
 
-    /** Returns when the cache is current, or when the service is unreachable, so that the cache is the best that there is. */
+    /** Returns when the cache is current or the service is unreachable. */
     void awaitCache() {
         if (!await(() -> isUnreachable || isCurrent(), PATIENCE)) {
             markUnreachable();
@@ -75,8 +78,9 @@ final class Leases {
     }
 
     /**
-     * Holds back a write until the cache is current, because an append at an outdated size would overwrite data. The cache lease is much shorter
-     * than the session's, so a client also stops writing long before the service can give its locks away.
+     * Holds back a write until the cache is current, because an append at an outdated size would overwrite data. The
+     * cache lease is much shorter than the session's, so a client also stops writing long before the service can give
+     * its locks away.
      */
     void awaitCurrent(Duration timeout) {
         if (!await(this::isCurrent, timeout)) {

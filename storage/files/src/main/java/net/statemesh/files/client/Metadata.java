@@ -11,7 +11,10 @@ import net.statemesh.files.model.Fact;
 import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.Request;
 
-/** Reads committed metadata, from the cache if it is there and otherwise from the service. */
+/**
+ * Reads committed metadata from the cache, or else from the service. While the service is unreachable, the cache can be
+ * out of date.
+ */
 record Metadata(ServiceLink link, MetadataCache cache) {
     Inode inode(long id) {
         link.leases.awaitCache();

@@ -14,7 +14,10 @@ import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.LruCache;
 import org.jspecify.annotations.Nullable;
 
-/** What a mount knows about inodes, names and extents. It changes only by {@link Fact}s, in the order of the connection. Misses are null. */
+/**
+ * What a mount knows about inodes, names and extents. It learns only from {@link Fact}s, in the order of the
+ * connection. Null is a miss.
+ */
 final class MetadataCache {
     private static final int NODE_BYTES = 500;
     private static final int ENTRY_BYTES = 200;
@@ -35,7 +38,7 @@ final class MetadataCache {
         /** Whether the kernel has dropped its pages since another mount last changed the content. */
         boolean arePagesCurrent;
 
-        /** Changes whenever the content is forgotten, and is never used again. */
+        /** Gets a new, unique value whenever the content is forgotten. */
         long epoch = ++lastEpoch;
 
         void forgetContent() {
@@ -144,7 +147,7 @@ final class MetadataCache {
         return page.isEmpty() && node.listed != Long.MAX_VALUE ? null : page;
     }
 
-    /** Follows {@link ExtentMap#known}. */
+    /** Like {@link ExtentMap#known}, so a miss is empty. */
     synchronized List<Extent> extents(long inode, long from, long to) {
         Node node = nodes.get(inode);
         return node == null ? List.of() : node.extents.known(from, to);
@@ -156,8 +159,8 @@ final class MetadataCache {
     }
 
     /**
-     * Returns what to run after the kernel has dropped the file's pages. It records that they are current, unless the content has changed again
-     * since this call.
+     * Returns what to run after the kernel has dropped the file's pages. It records that they are current, unless the
+     * content has changed again since this call.
      */
     synchronized Runnable beforeDroppingPages(long inode) {
         Node node = nodes.get(inode);

@@ -7,7 +7,10 @@ import java.util.Arrays;
 import net.statemesh.files.model.Block;
 import net.statemesh.files.model.Extent;
 
-/** Buffered bytes of a file within one slot. It changes only under its {@link WriteBuffer}'s lock, and never after it is frozen. */
+/**
+ * Buffered bytes of a file within one slot. It changes only under its {@link WriteBuffer}'s lock, and never after it is
+ * frozen.
+ */
 final class Piece {
     private static final int OVERHEAD_BYTES = 200;
 

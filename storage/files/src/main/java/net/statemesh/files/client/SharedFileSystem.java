@@ -50,7 +50,10 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
     private final FileLocks locks;
     private final Duration timeout;
 
-    /** By handle. The kernel drops pages some time after the response to OPEN, so until the release, every other OPEN must drop them too. */
+    /**
+     * By handle, the action that marks the file's pages as current at the release. The kernel drops them some time
+     * after the response to OPEN, so until then every other OPEN must drop them too.
+     */
     private final Map<Long, Runnable> pageConfirmations = new ConcurrentHashMap<>();
 
     public SharedFileSystem(ServiceLink.Settings service, Blocks blocks, Resources local) throws IOException {
@@ -71,7 +74,10 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
         locks = new FileLocks(metadata, handles, writes, invalidator);
     }
 
-    /** Returns once the session has started or resumed. Each failed attempt, also of later reconnections, goes to {@code onFailure}. */
+    /**
+     * Returns once the session has started or resumed. Each failed attempt, also of later reconnections, goes to
+     * {@code onFailure}.
+     */
     public void connect(Consumer<IOException> onFailure) throws InterruptedException {
         link.start(new Events(), onFailure);
         link.leases.awaitFirst();
@@ -276,7 +282,10 @@ public final class SharedFileSystem implements Operations, AutoCloseable {
         invalidator.close();
     }
 
-    /** Returns the generation under which a change is accepted. It is read first, so a session that is lost later refuses the change. */
+    /**
+     * Returns the generation under which a change is accepted. It is read before the checks, so a session that is lost
+     * later refuses the change.
+     */
     private long admit(long handle) {
         link.leases.awaitCurrent(timeout);
         long generation = link.generation();

@@ -18,10 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Buffers the writes of all files within one memory limit, and commits them on request, when they are large, or when they are old.
+ * Buffers the writes of all files within one memory limit, and commits them on request, when they are large, or when
+ * they are old.
  *
- * <p>A background commit that times out keeps its data and is tried again. Any other failure discards the file's buffer and fails its open
- * handles, so the error reaches write(2), fsync(2) or close(2).
+ * <p>A background commit that fails with EIO is tried again while its session lasts. Any other failure, including every
+ * failed sync, discards the file's buffer and fails its open handles, so the error reaches write(2), fsync(2) or
+ * close(2).
  */
 final class WriteBack implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WriteBack.class);

@@ -17,7 +17,6 @@ final class WriteBuffer {
     /** How many recent pieces a write tries to continue. */
     private static final int MERGE_DEPTH = 16;
 
-    /** A copy of buffered bytes. */
     record Patch(long offset, Bytes bytes) {}
 
     /** What the buffer adds to the file's attributes. */

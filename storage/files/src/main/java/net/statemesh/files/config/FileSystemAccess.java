@@ -11,7 +11,7 @@ import net.statemesh.s3.S3Access;
  *
  * @param url {@code https://HOST/BUCKET/FOLDER}, where the folder is optional
  * @param passphrase empty for a mount of existing objects
- * @param privateEndpoints allows plain HTTP and private addresses; the operator sets it, and never the customer
+ * @param privateEndpoints allows plain HTTP and private addresses; zones set it and rely on the pod's network guards
  */
 public record FileSystemAccess(String url, S3Access s3, String passphrase, boolean privateEndpoints) {
     public FileSystemAccess {

@@ -9,11 +9,13 @@ import java.time.Duration;
 /**
  * The settings of a mount.
  *
- * @param service the metadata service's {@code HOST:PORT}; if empty, the bucket's objects are mounted read-only under their own names
+ * @param service the metadata service's {@code HOST:PORT}; if empty, the bucket's objects are mounted read-only
+ *     under their own names
  * @param clientName identifies this mount in the file system's status
  * @param cacheFolder a folder that only this mount uses
  * @param cacheBytes the limit of the disk cache; 0 turns it off
- * @param timeoutSeconds how long a system call waits for the service or the bucket before it fails with EIO; 0 selects 120
+ * @param timeoutSeconds how long a system call waits for the service or the bucket before it fails with EIO; 0
+ *     selects 120
  */
 public record MountConfig(
         Path mountPoint,

@@ -34,7 +34,7 @@ public record MountFolder(Path path) {
         return path.resolve("connection");
     }
 
-    /** Holds the PID of the daemon once it serves requests. */
+    /** Holds the PID of the last daemon that has opened the file system. */
     public Path ready() {
         return connection().resolve("ready");
     }

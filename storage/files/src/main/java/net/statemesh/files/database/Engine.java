@@ -22,7 +22,7 @@ import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.model.Inode;
 
 /**
- * Executes all changes on one thread. The tasks that queue up during a commit form the next batch, which needs only one
+ * Changes the records on one thread. The tasks that queue up during a commit form the next batch, which needs only one
  * sync of the database.
  *
  * <p>After a failed commit, it is unknown what was stored. The engine therefore stops, and a new process continues from
@@ -31,7 +31,7 @@ import net.statemesh.files.model.Inode;
 public final class Engine implements AutoCloseable {
     private static final int MAX_BATCH = 64;
 
-    /** A unit of work. It may throw only if the database has failed. */
+    /** A unit of work. Any exception stops the engine. */
     public interface Task {
         /** Returns what to do once the batch is durable. */
         Runnable run(Overlay batch);
@@ -61,7 +61,10 @@ public final class Engine implements AutoCloseable {
         return new Transaction(batch, Inode.nanos(clock.instant()));
     }
 
-    /** Runs one transaction and waits until it is durable. An {@link ErrnoException} discards it and is thrown here. */
+    /**
+     * Runs one transaction and waits until it is durable. An {@link ErrnoException} discards it and is thrown here; any
+     * other exception stops the engine.
+     */
     public <T> T call(Function<Transaction, T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         submit(batch -> {

@@ -20,7 +20,10 @@ import net.statemesh.postgres.Schema;
 import net.statemesh.postgres.Sql;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the records in one PostgreSQL table. A batch of changes is one statement. The service is the only writer, so it caches what it reads. */
+/**
+ * Stores the records in one PostgreSQL table. A batch of changes is one statement. The service is the only writer, so
+ * it caches what it reads.
+ */
 public final class PostgresRecords implements RecordStore {
     private static final long CACHE_BYTES = 32L << 20;
     private static final int CACHE_ENTRY_BYTES = 200;

@@ -30,7 +30,10 @@ public final class PrivateDatabase {
     private static final Duration POLL = Duration.ofMillis(25);
     private static final int LOG_LINES = 10;
 
-    /** Every query reads a range of the primary key. Without statistics, the planner would sort a whole directory for each page. */
+    /**
+     * Every query reads a range of the primary key. Without statistics, the planner would sort a whole directory for
+     * each page.
+     */
     private static final List<String> SETTINGS =
             List.of("--enable_seqscan=off", "--enable_bitmapscan=off", "--enable_sort=off", "--max_wal_size=256MB");
 
@@ -77,7 +80,10 @@ public final class PrivateDatabase {
         return parts.keep(new Database(server.url()));
     }
 
-    /** The server of a killed service keeps running. In a new container, the recorded PID belongs to an unrelated process instead. */
+    /**
+     * Stops the server that a killed service left running. In a new container, the recorded PID belongs to an unrelated
+     * process instead.
+     */
     private static void stopPredecessor(Path pidFile) throws IOException, InterruptedException {
         List<String> lines = lines(pidFile);
         if (lines.size() > 3 && lines.getFirst().matches("\\d{1,9}")) {

@@ -8,7 +8,10 @@ import net.statemesh.files.metadata.Overlay;
 import net.statemesh.files.metadata.Records;
 import net.statemesh.files.metadata.Row;
 
-/** Durable records, with a journal of the keys that have changed since the last backup. One thread writes; any thread may take a snapshot. */
+/**
+ * Durable records, with a journal of the changed keys that the next backup needs. One thread changes records; any
+ * thread may take a snapshot or trim the journal.
+ */
 public interface RecordStore {
     /** The records at one moment. */
     interface Snapshot extends Records {
@@ -19,10 +22,16 @@ public interface RecordStore {
         void forEachChange(Consumer<Row> visitor);
     }
 
-    /** Runs {@code work} and then stores its changes atomically and durably. After an exception, they may or may not be stored. */
+    /**
+     * Runs {@code work} and then stores its changes atomically and durably. After an exception, they may or may not be
+     * stored.
+     */
     void update(Consumer<Overlay> work);
 
-    /** Fills an empty store in one transaction, without journal entries. The work passes batches of changes to its argument. */
+    /**
+     * Fills an empty store in one transaction, without journal entries. The work passes batches of changes to its
+     * argument.
+     */
     void load(Consumer<Consumer<List<Row>>> work);
 
     <T> T snapshot(Function<Snapshot, T> work);

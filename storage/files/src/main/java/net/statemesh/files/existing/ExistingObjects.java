@@ -94,7 +94,10 @@ public final class ExistingObjects implements Operations {
         return true;
     }
 
-    /** The kernel looks the name up again if {@code open} fails with ESTALE, but not if a read does. */
+    /**
+     * Detects a replaced object. The kernel looks the name up again if {@code open} fails with ESTALE, but not if a
+     * read does.
+     */
     private void requireReadable(ObjectTree.Node node) {
         if (node.size() > Block.MAX_BYTES) {
             // Cached blocks stay readable while the bucket is unreachable.

@@ -20,8 +20,9 @@ import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.LruCache;
 
 /**
- * Finds the object behind an inode number. A number that has been forgotten fails with ESTALE, after which the kernel resolves the path again.
- * Open files and directories have no path to resolve, so they are also stored for the next daemon.
+ * Finds the object behind an inode number. A forgotten number fails with ESTALE, after which the kernel resolves the
+ * path again. It cannot do so for an open file or directory, so open files and the first 50,000 directories are also
+ * stored for the next daemon.
  */
 final class KnownNodes {
     private static final int MAX_RECENT = 50_000;

@@ -20,7 +20,10 @@ import net.statemesh.s3.S3Failure;
 import net.statemesh.s3.S3Folder;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the keys of a bucket to files and directories, with {@code /} as the separator. Lookups and listings are cached for a minute. */
+/**
+ * Maps the keys of a bucket to files and directories, with {@code /} as the separator. Lookups and listings normally
+ * stay cached for a minute.
+ */
 final class ObjectTree {
     static final Duration CACHE_TIME = Duration.ofMinutes(1);
     static final Node ROOT = new Node("", 0, 0, "");

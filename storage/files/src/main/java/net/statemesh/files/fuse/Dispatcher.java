@@ -15,7 +15,10 @@ import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.Quota;
 import net.statemesh.files.model.Request;
 
-/** Translates each request into a call of {@link Operations}. The offsets are those of the request's structure in {@code <linux/fuse.h>}. */
+/**
+ * Translates each request into a call of {@link Operations}. The offsets are those of the request's structure in
+ * {@code <linux/fuse.h>}.
+ */
 final class Dispatcher {
     private static final int STATFS_BLOCK_BYTES = 4096;
     private static final long UNLIMITED_INODES = 1L << 32;
@@ -75,7 +78,10 @@ final class Dispatcher {
         }
     }
 
-    /** A container runtime inspects the mount point, as root, before the pod has the network that opening the file system needs. */
+    /**
+     * Sends placeholders, because a container runtime inspects the mount point, as root, before the pod has the network
+     * that opening the file system needs.
+     */
     private static boolean respondEarly(Incoming in, Outgoing out) {
         if (in.opcode() == Opcode.STATFS) {
             statfs(new Operations.Usage(0, 0, Quota.NONE), out);

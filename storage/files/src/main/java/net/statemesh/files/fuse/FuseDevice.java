@@ -37,8 +37,8 @@ public final class FuseDevice implements KernelCache {
     }
 
     /**
-     * Responds to INIT, which the kernel sends once. The request is read into a file, so a later daemon can respond if this one dies first; the
-     * kernel ignores a second response. Returns false if the file system is no longer mounted.
+     * Responds to INIT, which the kernel sends once. The request is read into a file, so a later daemon can respond if
+     * this one dies first; the kernel ignores a second response. Returns false if the file system is no longer mounted.
      *
      * @param sharedLocks whether the daemon handles locks; otherwise the kernel keeps them for this mount alone
      */

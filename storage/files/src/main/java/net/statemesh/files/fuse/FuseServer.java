@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the kernel's requests and responds to them. Each worker thread serves one request at a time, and another worker starts whenever none is
- * reading.
+ * Reads the kernel's requests and responds to them. Each worker thread serves one request at a time, and another worker
+ * starts, up to a limit, whenever none is reading.
  *
- * <p>A request that a killed daemon has read would block its caller forever. Each worker therefore reads the start of its request into a slot of
- * a mapped file. The next daemon executes the requests that it finds there, and fails those that did not fit, which are large writes.
+ * <p>A request that a killed daemon has read would block its caller forever. Each worker therefore reads the start of
+ * its request into a slot of a mapped file. The next daemon executes the requests that it finds there, but fails those
+ * that did not fit, such as large writes, or whose response was being sent.
  */
 public final class FuseServer {
     private static final Logger LOG = LoggerFactory.getLogger(FuseServer.class);
@@ -53,7 +54,7 @@ public final class FuseServer {
     private volatile boolean isDraining;
     private volatile long lastLogged = System.nanoTime() - LOG_INTERVAL.toNanos();
 
-    /** Until {@code operations} is complete, requests wait for it for at most {@code timeout}. */
+    /** Until {@code operations} is complete, most requests wait for it for up to {@code timeout}. */
     public FuseServer(FuseDevice device, Path slotFile, Future<Operations> operations, Duration timeout)
             throws IOException {
         this.device = device;
@@ -72,7 +73,10 @@ public final class FuseServer {
         unmounted.await();
     }
 
-    /** Stops reading, and finishes the requests in progress. The next daemon repeats those that wait for a lock or take too long. */
+    /**
+     * Stops reading, and finishes the requests in progress. The next daemon repeats those that wait for a lock or take
+     * too long.
+     */
     public void drain() throws InterruptedException {
         isDraining = true;
         long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();

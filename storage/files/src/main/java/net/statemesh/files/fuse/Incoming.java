@@ -5,7 +5,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import net.statemesh.files.model.Bytes;
 
-/** A request from the kernel: {@code fuse_in_header}, then the arguments, whose offsets count from the end of the header. */
+/**
+ * A request from the kernel: {@code fuse_in_header}, then the arguments, whose offsets count from the end of the
+ * header.
+ */
 record Incoming(MemorySegment buffer) {
     static final int HEADER_BYTES = 40;
 
@@ -54,7 +57,6 @@ record Incoming(MemorySegment buffer) {
         return new Bytes(data(offset, length).toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /** Returns the string that follows the one at an offset. */
     Bytes secondName(int offset) {
         return name(offset + name(offset).length() + 1);
     }

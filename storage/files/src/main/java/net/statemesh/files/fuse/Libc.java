@@ -47,7 +47,10 @@ final class Libc {
         return call(PTHREAD_SELF);
     }
 
-    /** Makes the blocking system call of a running thread fail with EINTR. That needs a signal handler, and getpid(2) is one that does nothing. */
+    /**
+     * Makes the blocking system call of a running thread fail with EINTR. That needs a signal handler, and getpid(2) is
+     * one that does nothing.
+     */
     static void interrupt(long thread) {
         call(SIGNAL, SIGURG, LINKER.defaultLookup().findOrThrow("getpid").address());
         call(SIGINTERRUPT, SIGURG, 1L);
@@ -80,7 +83,9 @@ final class Libc {
         return call(UMOUNT, target.toString(), (long) flags);
     }
 
-    /** Unlike {@link Arena#allocate}, this does not touch the memory, so the unused part of a buffer is never resident. */
+    /**
+     * Unlike {@link Arena#allocate}, this does not touch the memory, so the unused part of a buffer is never resident.
+     */
     static MemorySegment allocate(Arena arena, long bytes) {
         long address = call(MALLOC, bytes);
         if (address == 0) {

@@ -13,7 +13,10 @@ import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the requests for names and attributes. The deadline is taken before the operation, so it never outlasts the lease that covered it. */
+/**
+ * Decodes the requests for names and attributes. The deadline is taken before the operation, so it never outlasts the
+ * lease that covered it.
+ */
 record NameRequests(Operations fs, Incoming in, Outgoing out, long deadline) {
     private static final int O_EXCL = 0200;
     private static final int DIRENT_BYTES = 24;

@@ -16,10 +16,12 @@ import net.statemesh.files.model.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system as the kernel sees it. Node IDs are inode numbers, and nothing depends on lookup counts, so any daemon can continue a mount. The
- * methods are called concurrently, may block, and fail with {@link ErrnoException}. The defaults are those of a read-only file system.
+ * A file system as the kernel sees it. Node IDs are inode numbers, and nothing depends on lookup counts, so any daemon
+ * can continue a mount. The methods are called concurrently, may block, and fail with {@link ErrnoException}. The
+ * defaults are those of a read-only file system.
  *
- * <p>A {@code call} is the kernel's number of the request. It stays the same when a new daemon repeats a request, and serves as the file handle.
+ * <p>A {@code call} is the kernel's number of the request, which stays the same when a new daemon repeats it. A
+ * {@code handle} is the number of the request that opened the file.
  */
 public interface Operations {
     /** An entry of a listing. The inode is null if it is not at hand. */
@@ -38,7 +40,10 @@ public interface Operations {
     /** Returns the next entries after a position, or none at the end. */
     List<Listed> list(long inode, long after);
 
-    /** Precedes opening an existing file for writing. If its path may have been resolved from an outdated cache, ESTALE makes the kernel start again. */
+    /**
+     * Precedes opening an existing file for writing. If its path may have been resolved from an outdated cache, ESTALE
+     * makes the kernel start again.
+     */
     default void requireCurrentPath() {}
 
     /** Returns whether the kernel's cached pages of the file are still valid. */
@@ -51,7 +56,7 @@ public interface Operations {
 
     Usage usage();
 
-    /** Executes a request that changes names or attributes. Returns the inode that it has created, if any. */
+    /** Executes a request that changes names or extended attributes. Returns the created inode, or 0. */
     default long change(long call, Request request) {
         throw Errno.EROFS.exception();
     }
@@ -87,7 +92,7 @@ public interface Operations {
         throw Errno.ENOLCK.exception();
     }
 
-    /** Commits all buffered writes. */
+    /** Commits all buffered writes, and only logs failures. */
     default void syncAll() {}
 
     /** Commits all buffered writes, and prepares for the next daemon. */

@@ -26,7 +26,7 @@ record BackupState(long owner, long number, long lastFull, long fullBytes, long 
         return new BackupState(owner, number, 0, 0, 0, 0);
     }
 
-    /** Full backups cost at most as much as the changes, and a rebuild reads a bounded chain. */
+    /** Chooses a full backup when the changes outweigh the last one, or a rebuild would read a long chain. */
     BackupName next() {
         boolean full = lastFull == 0
                 || number - lastFull >= MAX_CHAIN

@@ -16,7 +16,10 @@ import net.statemesh.files.model.Bytes;
 import net.statemesh.files.store.BackupName;
 import net.statemesh.files.store.Sealer;
 
-/** Copies the metadata into the bucket: all records, or those that have changed since the previous backup. Each backup is one snapshot. */
+/**
+ * Copies the metadata into the bucket: all records, or those that have changed since the previous backup. Each backup
+ * is one snapshot.
+ */
 final class Backups {
     private static final int PART_BYTES = 4 << 20;
 
@@ -32,7 +35,10 @@ final class Backups {
         this.files = files;
     }
 
-    /** Afterwards the bucket has every change from before the call. Without changes, it sends no request unless {@code verify} is set. */
+    /**
+     * Afterwards the bucket has every change from before the call. Without changes, it sends no request unless
+     * {@code verify} is set.
+     */
     synchronized void run(boolean verify) throws IOException {
         BackupState state = records.snapshot(BackupState::of);
         boolean hasChanges = state.lastFull() == 0 || records.snapshot(RecordStore.Snapshot::journalEnd) > 0;
@@ -83,7 +89,10 @@ final class Backups {
                 && BackupName.countParts(files.store(), state.lastFull(), state.number()) >= state.parts();
     }
 
-    /** Another service has rebuilt the file system, or this database is an old copy. It must then never delete anything. */
+    /**
+     * Throws if another service has rebuilt the file system, or this database is an old copy, which must never delete
+     * anything.
+     */
     private void requireOwnership(BackupState state, List<BackupName> existing) {
         for (BackupName name : existing) {
             boolean isNewer = name.owner() == state.owner()

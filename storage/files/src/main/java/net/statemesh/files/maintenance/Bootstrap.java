@@ -26,12 +26,20 @@ import net.statemesh.files.store.BackupName;
 import net.statemesh.files.store.Blocks;
 import net.statemesh.files.store.ObjectStore;
 
-/** Fills an empty database, with a new file system or from the newest backup in the bucket. Either is one transaction. */
+/**
+ * Fills an empty database, with a new file system or from the newest backup in the bucket. Either is one transaction.
+ */
 public final class Bootstrap {
-    /** A service that is still running may write a few more backups before it notices the new owner. Those must not count as newer. */
+    /**
+     * A service that is still running may write a few more backups before it notices the new owner. Those must not
+     * count as newer.
+     */
     private static final long SKIPPED_BACKUP_NUMBERS = 1000;
 
-    /** Mounts that outlive a rebuild may know inodes that were created after the backup. Those numbers are never used again. */
+    /**
+     * Mounts that outlive a rebuild may know inodes that were created after the backup. Those numbers are never used
+     * again.
+     */
     private static final long SKIPPED_INODES = 1L << 28;
 
     private Bootstrap() {}

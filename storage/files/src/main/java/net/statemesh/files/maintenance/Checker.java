@@ -27,7 +27,10 @@ import net.statemesh.files.store.Blocks;
 import net.statemesh.files.store.DamagedBlockException;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one snapshot against itself and against the bucket, and names the path of each damaged file. An instance makes one run. */
+/**
+ * Checks one snapshot against itself and against the bucket, and names the path of each damaged file. An instance makes
+ * one run.
+ */
 final class Checker {
     /** Bounds the memory. Each further object costs a request. */
     private static final int MAX_LISTED_OBJECTS = 500_000;

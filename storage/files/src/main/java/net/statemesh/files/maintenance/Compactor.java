@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packs staged blocks of many files into shared objects, and merges the extents of fragmented slots. A new object is read back before any extent
- * refers to it. The content does not change, so clients are not told; the old objects stay until garbage collection.
+ * Packs staged blocks of many files into shared objects, and merges the extents of fragmented slots. A new object is
+ * read back before any extent refers to it. The content does not change, so clients are not told; the old objects stay
+ * until garbage collection.
  */
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
@@ -82,7 +83,7 @@ final class Compactor {
         }
     }
 
-    /** Returns the last mark that went into the pack, or null if there are no more. */
+    /** Returns the mark that filled the pack, or null at the end of the range. */
     private @Nullable Row fill(Records snapshot, Records.Range range) {
         for (Row mark : snapshot.all(range)) {
             try {

@@ -27,13 +27,16 @@ import net.statemesh.files.model.ObjectId;
 import net.statemesh.files.store.ObjectStore;
 
 /**
- * Deletes the data objects that no file refers to. An instance makes one pass over a range of objects, in which every step that can fail precedes the first deletion:
+ * Deletes the data objects that no file refers to. An instance makes one pass over a range of objects, in which every
+ * check precedes the first deletion. A dry run changes nothing.
  *
  * <ol>
  *   <li>It stores a horizon, after which the service refuses new references to older objects.
  *   <li>It reads all references from a snapshot, and lists the bucket, which must hold every referenced object.
- *   <li>It backs up the metadata, so that a rebuild needs no unreferenced object, and verifies that this database still owns the bucket.
- *   <li>It marks the unreferenced objects as dead, and deletes those that an earlier run marked at least the grace period ago.
+ *   <li>It backs up the metadata, so that a rebuild needs no unreferenced object, and verifies that this database still
+ *       owns the bucket.
+ *   <li>It marks the unreferenced objects from before the horizon as dead, and deletes those that an earlier run marked
+ *       at least the grace period ago.
  * </ol>
  */
 final class GarbageCollector {

@@ -27,7 +27,10 @@ import net.statemesh.files.store.Blocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the work on the bucket, on a schedule and on request. A failure is an {@link ErrnoException} whose detail names the cause. */
+/**
+ * Runs the work on the bucket, on a schedule and on request. A failed request throws an {@link ErrnoException} whose
+ * detail names the cause.
+ */
 public final class Maintenance {
     /** How often {@link #runDue} should be called. */
     public static final Duration POLL = Duration.ofSeconds(2);
@@ -40,7 +43,7 @@ public final class Maintenance {
     private static final Duration COMPACTION_LIMIT = Duration.ofSeconds(30);
     private static final long COMPACT_AT_STAGED_BYTES = 16L << 20;
 
-    /** Garbage collection needs about 200 bytes of memory for each. */
+    /** Garbage collection needs about 200 bytes of memory per object. */
     private static final int MAX_OBJECTS_PER_PASS = 200_000;
 
     private interface Work<T> {
@@ -73,7 +76,10 @@ public final class Maintenance {
         nextGc = clock.instant().plus(GC_INTERVAL);
     }
 
-    /** Writes the first backup of a new or rebuilt database, which makes it the bucket's owner before any client stores data there. */
+    /**
+     * Writes the first backup of a new or rebuilt database, which makes it the bucket's owner before any client stores
+     * data there.
+     */
     public void claimBucket() {
         if (records.snapshot(BackupState::of).lastFull() == 0) {
             try {
@@ -111,7 +117,10 @@ public final class Maintenance {
         }
     }
 
-    /** Collects garbage when that is due. Another thread than that of {@link #runDue} calls it, so that a long run delays no backup. */
+    /**
+     * Collects garbage when that is due. Another thread than that of {@link #runDue} calls it, so that a long run
+     * delays no backup.
+     */
     public void collectDue() {
         if (clock.instant().isAfter(nextGc)) {
             nextGc = clock.instant().plus(GC_INTERVAL);
@@ -129,7 +138,7 @@ public final class Maintenance {
         backUp(true);
     }
 
-    /** A backup is complete without compaction, because it then holds the staged data. */
+    /** The backup runs even if compaction fails, and then holds the staged data. */
     private void backUp(boolean verify) {
         try {
             compact();

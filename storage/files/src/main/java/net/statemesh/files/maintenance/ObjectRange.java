@@ -9,7 +9,10 @@ import java.util.stream.IntStream;
 import net.statemesh.files.model.ObjectId;
 import net.statemesh.files.store.ObjectStore;
 
-/** The data objects in the subfolders from {@code first} up to but excluding {@code end}. Their names are random, so equal ranges hold about equally many. */
+/**
+ * The data objects in the subfolders from {@code first} up to but excluding {@code end}. Their names are random, so
+ * equal ranges hold about equally many.
+ */
 record ObjectRange(int first, int end) {
     private static final int SUBFOLDERS = 256;
 
@@ -27,7 +30,6 @@ record ObjectRange(int first, int end) {
         return object.subfolder() >= first && object.subfolder() < end;
     }
 
-    /** Passes each object with its size to the visitor. */
     void list(ObjectStore store, BiConsumer<ObjectId, Long> visitor) throws IOException {
         List<String> prefixes = end - first == SUBFOLDERS
                 ? List.of("")

@@ -13,7 +13,10 @@ import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.ObjectId;
 import net.statemesh.files.model.Request;
 
-/** The rules for file content. The stored extents of a file never overlap, holes are not stored, and no extent lies beyond the size. */
+/**
+ * The rules for file content. The stored extents of a file never overlap, holes are not stored, and no extent lies
+ * beyond the size.
+ */
 public final class Contents {
     /** How much data may wait in the metadata, for example while the bucket is unreachable. */
     public static final long MAX_STAGED_BYTES = 256L << 20;
@@ -113,7 +116,10 @@ public final class Contents {
         return isComplete;
     }
 
-    /** Replaces adjacent extents with one that has the same content. It does nothing and returns false if a client has changed any of them. */
+    /**
+     * Replaces adjacent extents with one that has the same content. It does nothing and returns false if a client has
+     * changed any of them.
+     */
     public static boolean replace(Transaction tx, long inode, List<Extent> old, Extent merged) {
         requireAcceptable(tx, merged);
         if (!old.stream()
@@ -129,7 +135,10 @@ public final class Contents {
         return true;
     }
 
-    /** Garbage collection may delete any unreferenced object from before its horizon, so no new reference to one is accepted. */
+    /**
+     * Garbage collection may delete any unreferenced object from before its horizon, so no new reference to one is
+     * accepted.
+     */
     private static void requireAcceptable(Transaction tx, Extent extent) {
         Block block = extent.block();
         if (extent.start() < 0

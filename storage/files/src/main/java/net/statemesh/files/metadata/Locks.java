@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class Locks {
     private static final int MAX_LOCKS_PER_FILE = 4096;
 
-    /** The locks on one file. */
     record Held(List<RangeLock> locks) {}
 
     private Locks() {}
@@ -47,7 +46,6 @@ public final class Locks {
         report(tx, session, release(tx, inode, lock -> lock.session() == session && lock.handle() == handle), null);
     }
 
-    /** Releases the read and write locks of a session that has ended. */
     public static void releaseSession(Transaction tx, long session) {
         for (Row row : tx.records().all(RecordKeys.LOCKS)) {
             release(tx, RecordKeys.number(row.key(), 0), lock -> lock.session() == session);

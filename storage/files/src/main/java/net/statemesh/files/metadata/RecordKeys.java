@@ -10,8 +10,8 @@ import net.statemesh.files.model.Extent;
 import net.statemesh.files.model.ObjectId;
 
 /**
- * The keys of all records: a letter, then big-endian numbers. Records with a lower-case letter are the file system, and are backed up. Those with
- * an upper-case letter are the state of one service.
+ * The keys of all records: a letter, then big-endian numbers. Records with a lower-case letter are the file system, and
+ * are backed up. Those with an upper-case letter are the state of one service.
  */
 public final class RecordKeys {
     public static final Bytes TOTALS = key('t');

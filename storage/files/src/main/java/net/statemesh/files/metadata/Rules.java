@@ -15,7 +15,6 @@ public final class Rules {
 
     private Rules() {}
 
-    /** Creates the root directory of a new file system. */
     public static void initialize(Transaction tx) {
         tx.put(Inode.create(Inode.ROOT, ROOT_MODE, 0, 0, 0, Inode.ROOT, Bytes.EMPTY, tx.now()));
         tx.setTotals(new Totals(Inode.ROOT + 1, 0, 1, 0, 0, Quota.NONE));

@@ -11,7 +11,7 @@ import net.statemesh.files.model.Quota;
  * @param deletedBytes the used bytes of deleted files that may still be open
  */
 public record Totals(long nextInode, long usedBytes, long inodes, long deletedBytes, long stagedBytes, Quota quota) {
-    /** More than a client writes and deletes in the seconds that a closed file takes to go. */
+    /** More than a client writes and deletes in the seconds until a closed file is purged. */
     private static final long MIN_DELETED_ALLOWANCE_BYTES = 4L << 30;
 
     public static Totals of(Records records) {
@@ -31,7 +31,10 @@ public record Totals(long nextInode, long usedBytes, long inodes, long deletedBy
         return new Totals(nextInode, usedBytes, inodes, deletedBytes, stagedBytes, newQuota);
     }
 
-    /** Deleting a file frees its quota at once. Deleted files have an allowance of their own, because they stay until no client has them open. */
+    /**
+     * Deleting a file frees its quota at once. Deleted files have an allowance of their own, because they stay until no
+     * client has them open.
+     */
     boolean exceedsByteQuota() {
         return quota.bytes() > 0
                 && (usedBytes > quota.bytes()

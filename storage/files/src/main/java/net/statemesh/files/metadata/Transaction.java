@@ -10,7 +10,10 @@ import net.statemesh.files.model.Fact;
 import net.statemesh.files.model.Inode;
 import org.jspecify.annotations.Nullable;
 
-/** The changes and facts of one request. Nothing reaches the underlying records until {@link #commit}, so a refused request changes nothing. */
+/**
+ * The changes and facts of one request. Nothing reaches the underlying records until {@link #commit}, so a refused
+ * request changes nothing.
+ */
 public final class Transaction {
     private final Overlay target;
     private final Overlay records;

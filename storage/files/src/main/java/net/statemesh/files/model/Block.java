@@ -4,8 +4,8 @@ package net.statemesh.files.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to {@link #MAX_BYTES} of file content, compressed and encrypted. It is either a range of an object, or staged in the metadata until the
- * service packs it into one.
+ * Up to {@link #MAX_BYTES} of file content, compressed and encrypted. It is either a range of an object, or staged in
+ * the metadata until the service packs it into one.
  *
  * @param id random; the block's key is derived from it
  * @param storedBytes the encrypted size

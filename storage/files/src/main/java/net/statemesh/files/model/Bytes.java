@@ -61,7 +61,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(array);
     }
 
-    /** Decodes the bytes as UTF-8, for messages. */
+    /** Decodes the bytes as UTF-8, replacing invalid sequences. */
     @Override
     public String toString() {
         return new String(array, UTF_8);

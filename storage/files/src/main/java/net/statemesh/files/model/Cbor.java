@@ -9,7 +9,10 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Encodes records as CBOR (RFC 8949). The names of records and of their components are part of the stored format and of the protocol. */
+/**
+ * Encodes records as CBOR (RFC 8949). The names of records and of their components are part of the stored format and of
+ * the protocol.
+ */
 public final class Cbor {
     private static final ObjectMapper MAPPER = CBORMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

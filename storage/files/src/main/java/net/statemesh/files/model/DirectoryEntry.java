@@ -17,7 +17,7 @@ import java.util.Set;
 public record DirectoryEntry(Bytes name, long inode, int type) {
     public static final int MAX_NAME_BYTES = 255;
 
-    /** The last position of {@code .} and {@code ..}, which precede all names. */
+    /** The position of {@code ..}, which precedes all names. */
     public static final long START = 2;
 
     public static DirectoryEntry absent(Bytes name) {
@@ -25,8 +25,8 @@ public record DirectoryEntry(Bytes name, long inode, int type) {
     }
 
     /**
-     * Returns the position of a name in every listing: 62 bits of its SHA-256. A listing can therefore be resumed after concurrent changes, and
-     * after a restart of the daemon, without any state.
+     * Returns the position of a name in every listing: 62 bits of its SHA-256. A listing can therefore be resumed after
+     * concurrent changes, and after a restart of the daemon, without any state.
      */
     public static long positionOf(Bytes name) {
         try {

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A statement about the file system. A client that applies all facts in the order of its connection has a current cache. */
+/**
+ * A statement about the file system. A client that applies all facts in the order of its connection has a current
+ * cache.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Fact {
-    /** Returns the inode whose cached state this fact changes, or 0. */
+    /** Returns the inode that this fact is about, or 0. */
     default long subject() {
         return switch (this) {
             case Attributes attributes -> attributes.inode().id();
@@ -22,7 +25,10 @@ public sealed interface Fact {
 
     record Attributes(Inode inode) implements Fact {}
 
-    /** What a name refers to. If it has just stopped referring to an inode, that is {@code previous}; otherwise {@code previous} is 0. */
+    /**
+     * What a name refers to. If it has just stopped referring to an inode, that is {@code previous}; otherwise
+     * {@code previous} is 0.
+     */
     record Named(long parent, DirectoryEntry entry, long previous) implements Fact {}
 
     /** The preceding facts have named all entries with positions in {@code (after, last]}. */
@@ -34,7 +40,10 @@ public sealed interface Fact {
     /** A lock on the inode was released. */
     record Unlocked(long inode) implements Fact {}
 
-    /** The lock that prevented a request, if any, and the handles through which the session now holds locks on the inode. */
+    /**
+     * The lock that prevented a request, if any, and the handles through which the session now holds locks on the
+     * inode.
+     */
     record LockState(@Nullable RangeLock conflict, List<Long> handles) implements Fact {}
 
     /** The cache lease that a request has granted, counted from when it was sent. */

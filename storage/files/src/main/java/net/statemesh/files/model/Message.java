@@ -22,9 +22,11 @@ public record Message(
     public static final long REPEAT = -1;
 
     public enum Kind {
-        /** Completes a call. */
         RESPONSE,
-        /** The effects of the client's own change, whose response follows when the other clients have acknowledged them. */
+        /**
+         * The effects of the client's own change, whose response follows when the other clients have acknowledged them.
+         * With ID 0, it announces any client's unlocks.
+         */
         OWN,
         /** The effects of another client's change. */
         FOREIGN
@@ -42,7 +44,6 @@ public record Message(
         return new Message(Kind.RESPONSE, id, List.of(), 0, failure.errno(), failure.detail());
     }
 
-    /** Returns this response, or throws its error. */
     public Message orThrow() {
         if (errno != null) {
             throw errno.because(detail);

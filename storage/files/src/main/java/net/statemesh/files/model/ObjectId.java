@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The name of a data object. It has the time of the upload, by the metadata service's clock, which garbage collection relies on. */
+/**
+ * The name of a data object. It has the time of the upload, by the metadata service's clock, which garbage collection
+ * relies on.
+ */
 public record ObjectId(long createdMillis, long random) {
     public static final String FOLDER = "data/";
 
@@ -18,7 +21,7 @@ public record ObjectId(long createdMillis, long random) {
                 nowMillis, ByteBuffer.wrap(Bytes.random(Long.BYTES).array()).getLong());
     }
 
-    /** Parses a name below {@link #FOLDER}. It returns empty for an object that this file system did not write. */
+    /** Parses a name below {@link #FOLDER}. Returns empty for a name of another form. */
     public static Optional<ObjectId> parse(String name) {
         Matcher parts = NAME.matcher(name);
         return parts.matches()

@@ -7,9 +7,9 @@ import java.util.List;
  * The state of a file system.
  *
  * @param usedBytes the size of all files without holes, before compression
- * @param stagedBytes small writes that are durable in the metadata and not yet in the bucket
+ * @param stagedBytes small writes that are durable in the metadata and not yet in a data object
  * @param mounts the client names of the current sessions
- * @param lastBackupMillis when the bucket last had all of the metadata
+ * @param lastBackupMillis when the bucket last had all of the metadata; 0 until this process has checked
  * @param problem why maintenance fails; empty if it works
  */
 public record Status(

@@ -13,13 +13,17 @@ import net.statemesh.files.model.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the clients' caches coherent. A change is pushed to each connection that may have cached one of its inodes, and its response is held back
- * until each of those has acknowledged it or its cache lease has ended. Times are in monotonic milliseconds.
+ * Keeps the clients' caches coherent. A change is pushed to each other session that may have cached one of its inodes,
+ * and its response is held back until each of those has acknowledged it or its cache lease has ended. Times are in
+ * monotonic milliseconds.
  */
 final class CacheLeases {
     private static final int INTEREST_BITS = 1 << 20;
 
-    /** The cache of one connection. It outlives the connection until its lease ends, because the kernel may still use it. */
+    /**
+     * The cache of one connection. It outlives the connection until its lease ends, because the kernel may still use
+     * it.
+     */
     static final class Lease {
         private final long session;
 
@@ -99,7 +103,7 @@ final class CacheLeases {
         await(new Waiter(debts, respond), now);
     }
 
-    /** Holds back a repeated response, whose facts are no longer known, for the leases that could not be told. */
+    /** Holds back a repeated response, whose facts are no longer known, until the disconnected leases end. */
     synchronized void awaitDisconnected(long author, long now, Runnable respond) {
         await(
                 new Waiter(

@@ -77,7 +77,7 @@ public final class MetadataService implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Queues a check for expired sessions, unless one is waiting. A timer calls this regularly. */
+    /** Queues a check for expired sessions and orphans, unless one is waiting. A timer calls this. */
     public void tick() {
         if (isTicking.compareAndSet(false, true)) {
             engine.submit(batch -> {

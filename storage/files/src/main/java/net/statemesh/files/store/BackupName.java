@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import net.statemesh.files.model.Bytes;
 
 /**
- * Names one backup of the metadata. Its index is written after its parts, so a backup whose index is listed is complete.
+ * Names one backup of the metadata. Its index is written after its parts, so a backup whose index is listed was written
+ * completely.
  *
  * @param number rises by one with each backup of a database
  * @param owner identifies the database; a rebuild chooses a new owner
@@ -21,7 +22,7 @@ public record BackupName(long number, long owner, boolean full) {
     private static final Pattern INDEX = Pattern.compile("(\\p{XDigit}{16})-(\\p{XDigit}{16})-(full|changes)");
     private static final Pattern PART = Pattern.compile("(\\p{XDigit}{16})-\\p{XDigit}{32}");
 
-    /** Returns the complete backups, oldest first. */
+    /** Returns the backups with an index, oldest first. */
     public static List<BackupName> list(ObjectStore store) throws IOException {
         return store.names(INDEXES).stream()
                 .map(INDEX::matcher)
@@ -43,7 +44,6 @@ public record BackupName(long number, long owner, boolean full) {
         }
     }
 
-    /** Counts the parts of the backups with numbers from {@code first} to {@code last}. */
     public static long countParts(ObjectStore store, long first, long last) throws IOException {
         return store.names(PARTS).stream()
                 .map(PART::matcher)
@@ -62,6 +62,7 @@ public record BackupName(long number, long owner, boolean full) {
         return PARTS + HexFormat.of().toHexDigits(number) + "-" + id.hex();
     }
 
+    /** Deletes only the index. */
     public void delete(ObjectStore store) throws IOException {
         store.delete(index());
     }

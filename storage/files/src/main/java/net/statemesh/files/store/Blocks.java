@@ -16,7 +16,7 @@ public record Blocks(ObjectStore store, Sealer sealer) {
         return open(block, fetch(block));
     }
 
-    /** Returns the sealed bytes. */
+    /** Returns the sealed bytes, without authenticating them. */
     public byte[] fetch(Block block) throws IOException {
         ObjectId object = block.object();
         if (object == null) {

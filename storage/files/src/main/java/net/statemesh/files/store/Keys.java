@@ -24,8 +24,8 @@ import net.statemesh.identity.Trust;
 import net.statemesh.identity.Usage;
 
 /**
- * The secrets of one file system. The service and its clients present the same certificate, whose CA has signed nothing else and whose CA key
- * was discarded. The fields are in DER.
+ * The secrets of one file system. The service and its clients present the same certificate, whose CA has signed nothing
+ * else and whose CA key was discarded. The TLS fields are in DER.
  */
 public record Keys(Bytes dataKey, Bytes authority, Bytes certificate, Bytes privateKey) {
     private static final Duration VALIDITY = Duration.ofDays(365L * 200);

@@ -15,8 +15,8 @@ import net.statemesh.files.model.Bytes;
 import net.statemesh.files.model.Cbor;
 
 /**
- * The object that makes a folder a file system. It holds the {@link Keys}, encrypted with a key that PBKDF2-HMAC-SHA-256 derives from the
- * passphrase.
+ * The object that makes a folder a file system. It holds the {@link Keys}, encrypted with a key that
+ * PBKDF2-HMAC-SHA-256 derives from the passphrase.
  *
  * @param format the version of everything in the folder
  */

@@ -29,7 +29,10 @@ public final class Pack {
         return sizeBytes >= TARGET_BYTES;
     }
 
-    /** Returns the blocks in the order in which they were added, as ranges of the new object. With {@code verify}, it reads the object back. */
+    /**
+     * Returns the blocks in the order in which they were added, as ranges of the new object. With {@code verify}, it
+     * reads the object back.
+     */
     public List<Block> upload(ObjectStore store, ObjectId object, boolean verify) throws IOException {
         if (blocks.isEmpty()) {
             return List.of();

@@ -11,7 +11,10 @@ import net.statemesh.s3.S3Connection;
 import net.statemesh.s3.S3Folder;
 import org.jspecify.annotations.Nullable;
 
-/** An S3 bucket. It connects on first use, so that a process can start and serve its caches while the bucket is unreachable. */
+/**
+ * An S3 bucket. It connects on first use, so that a process can start and serve its caches while the bucket is
+ * unreachable.
+ */
 public final class S3Store implements ObjectStore {
     /** Few, because the callers have deadlines and repeat requests themselves. */
     private static final int MAX_ATTEMPTS = 3;

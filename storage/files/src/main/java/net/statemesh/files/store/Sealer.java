@@ -16,8 +16,8 @@ import net.statemesh.files.model.Block;
 import net.statemesh.files.model.Bytes;
 
 /**
- * Compresses with zstd and encrypts with AES-256-GCM. Each message has its own key, the HMAC-SHA-256 of its ID under the master key, so the
- * nonce is constant, and a message opens only under its own ID.
+ * Compresses with zstd and encrypts with AES-256-GCM. Each message has its own key, the HMAC-SHA-256 of its ID under
+ * the master key, so the nonce is constant, and a message opens only under its own ID.
  *
  * <p>The ciphertext covers the payload and then its plain size (4 bytes), which is 0 for an uncompressed payload.
  */

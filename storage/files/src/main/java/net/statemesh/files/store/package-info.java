@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the file system keeps in the bucket: the label, the keys and the data objects, and the caches of those. */
+/** What the file system keeps in the bucket: the label with the keys, the data objects and the backups. */
 @NullMarked
 package net.statemesh.files.store;
 
