@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The endpoints below {@code /_statemesh/}, with which a controller declares buckets and reads their usage. */
+/**
+ * The endpoints below {@code /_statemesh/}, with which a controller declares buckets and reads their usage. All but
+ * {@code ready} need the token.
+ */
 final class AdminApi {
     static final String PREFIX = "/_statemesh/";
 

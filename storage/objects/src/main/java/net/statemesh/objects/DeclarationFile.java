@@ -26,7 +26,9 @@ final class DeclarationFile {
         this.buckets = buckets;
     }
 
-    /** An invalid or unreadable file leaves the stored declaration in force. */
+    /**
+     * An invalid, unreadable or outdated file leaves the stored declaration in force. An outdated one is not an error.
+     */
     void poll() {
         if (file == null) {
             return;

@@ -8,7 +8,10 @@ import java.util.Map;
 import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a server that the {@code OBJECTS_*} variables configure. It exits with status 1 if it cannot start or its database fails. */
+/**
+ * Runs a server that the {@code OBJECTS_*} variables configure. It exits with status 1 if it cannot start or its
+ * database fails.
+ */
 public final class Main {
     private Main() {}
 

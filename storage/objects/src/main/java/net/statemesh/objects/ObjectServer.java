@@ -35,7 +35,7 @@ public final class ObjectServer implements AutoCloseable {
      * How a server runs.
      *
      * @param declarationFile A declaration to apply at the start and whenever the file changes.
-     * @param tokenFile The token of the admin endpoint. Without it, the endpoint refuses every request.
+     * @param tokenFile The token of the admin endpoints. Without it, only {@code ready} works.
      * @param maxSpaceWait How long a write waits for the volume to grow.
      */
     public record Options(
@@ -84,7 +84,7 @@ public final class ObjectServer implements AutoCloseable {
         repeat("sweep", FIRST_SCAN, SWEEP_INTERVAL, store::sweep);
     }
 
-    /** Returns when the server accepts requests. The declaration that the folder holds stays in force. */
+    /** Returns when the server accepts requests. The folder's stored declaration applies until another replaces it. */
     public static ObjectServer start(Options options) throws IOException {
         Parts parts = new Parts();
         try {

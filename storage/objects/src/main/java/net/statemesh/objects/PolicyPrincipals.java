@@ -11,7 +11,10 @@ final class PolicyPrincipals {
 
     private PolicyPrincipals() {}
 
-    /** Returns the access key IDs to which a statement denies something. The document has passed the validation of {@code Policy}. */
+    /**
+     * Returns the access key IDs in the Principal of each Deny statement. The document has passed the validation of
+     * {@code Policy}.
+     */
     static Stream<String> denied(byte[] document) {
         return each(Json.read(document, JsonNode.class).path("Statement"))
                 .filter(statement -> statement.path("Effect").asText().equals("Deny"))

@@ -18,7 +18,10 @@ import net.statemesh.objects.protocol.Numbers;
 import net.statemesh.objects.protocol.S3Error;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which access key signed a request. A request with an invalid signature is refused, and never treated as anonymous. */
+/**
+ * Finds out which access key signed a request. An invalid signature is refused, and never treated as anonymous.
+ * {@link Payload} verifies the body.
+ */
 public final class Authenticator {
     private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(15).toMillis();
     private static final long MAX_EXPIRES_SECONDS = Duration.ofDays(7).toSeconds();

@@ -18,8 +18,8 @@ import net.statemesh.objects.protocol.S3Exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the {@code aws-chunked} content encoding. It returns the bytes of a chunk before it has verified the chunk's signature, so
- * the reader must not keep anything until it has reached the end of the stream.
+ * Decodes the {@code aws-chunked} content encoding. It returns the bytes of a chunk before it has verified the chunk's
+ * signature, so the reader must not keep anything until it has reached the end of the stream.
  */
 final class AwsChunkedInput extends BlockInput {
     private static final int MAX_LINE_BYTES = 256;

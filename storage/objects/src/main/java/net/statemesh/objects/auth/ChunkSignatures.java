@@ -7,7 +7,10 @@ import java.util.HexFormat;
 import net.statemesh.objects.protocol.Hashes;
 import net.statemesh.objects.protocol.S3Error;
 
-/** The chain of signatures in a streamed body. Each signature covers the one before it, beginning with that of the request. */
+/**
+ * The chain of signatures in a streamed body. Each signature covers the one before it, beginning with that of the
+ * request.
+ */
 public final class ChunkSignatures {
     private static final String EMPTY_HASH = Hashes.sha256Hex(new byte[0]);
 

@@ -22,8 +22,8 @@ import net.statemesh.objects.protocol.S3Error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a request. Reaching its end verifies the length, the signed hash, Content-MD5 and the checksum, and throws an
- * {@link S3Exception} if one of them differs.
+ * The content of a request. Reaching its end verifies the length, the signed hash, Content-MD5 and the checksum, and
+ * throws an {@link S3Exception} if one of them differs.
  */
 public final class Payload extends BlockInput {
     public static final long UNKNOWN_LENGTH = -1;
@@ -46,7 +46,10 @@ public final class Payload extends BlockInput {
         this.length = length;
     }
 
-    /** The body of a request. The checksum header of CompleteMultipartUpload describes the object, so {@code hasChecksum} is false there. */
+    /**
+     * The body of a request. The checksum header of CompleteMultipartUpload describes the object, so
+     * {@code hasChecksum} is false there.
+     */
     public static Payload of(RequestHead request, Caller caller, boolean hasChecksum) {
         String hash = request.headers().getOrDefault("x-amz-content-sha256", SignatureV4.UNSIGNED_PAYLOAD);
         Payload payload = hash.startsWith("STREAMING-") ? streamed(request, caller, hash) : plain(request, hash);

@@ -48,7 +48,10 @@ public final class RequestHead {
         checkKeyLength(key);
     }
 
-    /** An anonymous read of an object on behalf of a website's visitor. It has no parameters, and only the named headers. */
+    /**
+     * An anonymous read of an object on behalf of a website's visitor. It has no parameters, and only the named
+     * headers.
+     */
     public RequestHead(Exchange exchange, String bucket, String key, List<String> headerNames) {
         this.exchange = exchange;
         this.bucket = bucket;
@@ -134,7 +137,7 @@ public final class RequestHead {
         return query;
     }
 
-    /** The headers in the order of their names, which are lowercase. */
+    /** The headers and {@code x-amz-*} parameters, sorted by their lowercase names. */
     public Map<String, String> headers() {
         return headers;
     }

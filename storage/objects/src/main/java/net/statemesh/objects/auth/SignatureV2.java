@@ -14,7 +14,10 @@ import net.statemesh.objects.protocol.Percent;
 
 /** Signature Version 2, which boto3 still uses by default for presigned URLs and forms. */
 final class SignatureV2 {
-    /** Includes every parameter that selects an operation here, so that a URL cannot be turned into another operation. */
+    /**
+     * Includes every parameter that selects an operation here, so that a URL cannot be turned into another operation.
+     * Only {@code list-type}, a listing's format, is unsigned.
+     */
     private static final Set<String> SIGNED_PARAMETERS = Set.of(
             "accelerate",
             "acl",

@@ -48,7 +48,10 @@ final class SignatureV4 {
         return sign(ALGORITHM + kind + "\n" + time + "\n" + scope + "\n" + hashes);
     }
 
-    /** Most clients sign the canonical encoding of the path, and some sign the path as they send it. Both name the same key. */
+    /**
+     * Most clients sign the canonical encoding of the path, and some sign the path as they send it. Both name the same
+     * key.
+     */
     boolean verifies(RequestHead request, String time, String signedHeaders, String payloadHash, String signature) {
         String rest = "\n" + canonicalQuery(request) + "\n" + canonicalHeaders(request, signedHeaders) + "\n"
                 + signedHeaders + "\n" + payloadHash;

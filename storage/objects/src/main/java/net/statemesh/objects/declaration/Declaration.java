@@ -64,10 +64,11 @@ public record Declaration(
      * A bucket. Its data belongs to the UID, so the same name with a new UID is a new, empty bucket.
      *
      * @param quotaBytes The limit for all versions and uploaded parts, or 0 for none.
-     * @param quotaObjects The limit for the number of versions, or 0 for none.
+     * @param quotaObjects The limit for versions other than delete markers, or 0 for none.
      * @param versioning True enables versioning, and false leaves the setting to the S3 API.
      * @param objectLock True enables object lock and versioning permanently.
-     * @param publicRead True lets anonymous clients read the current version of each object.
+     * @param publicRead True lets anyone read current versions, unless the policy or public access block forbids
+     *     it.
      */
     public record Bucket(
             String name,
@@ -98,7 +99,8 @@ public record Declaration(
     /**
      * An access key.
      *
-     * @param buckets The permission for each bucket name. The name {@code *} stands for all buckets that are not listed.
+     * @param buckets The permission for each bucket name. The name {@code *} stands for all buckets that are not
+     *     listed.
      * @param createBuckets Whether the key may create and delete undeclared buckets through the S3 API.
      */
     public record Key(
@@ -124,7 +126,7 @@ public record Declaration(
         }
     }
 
-    /** Parses JSON. The message of a failure names the place, and never quotes the document, which contains secrets. */
+    /** Parses JSON. The message of a failure can quote names and IDs, but never a secret key. */
     public static Declaration parse(byte[] json) {
         require(json.length <= MAX_SIZE_BYTES, "The declaration must have at most " + MAX_SIZE_BYTES + " bytes.");
         try {

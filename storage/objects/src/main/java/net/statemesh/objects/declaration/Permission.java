@@ -3,7 +3,7 @@ package net.statemesh.objects.declaration;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What an access key may do in a bucket. Each permission includes the ones before it. */
+/** What an access key may do, unless the bucket's policy differs. Each permission includes the ones before it. */
 public enum Permission {
     /** Reads objects, listings and the bucket's configuration. */
     @JsonProperty("read")

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * What a server reports to its controller.
  *
  * @param generation The generation of the declaration in force.
- * @param declarationError Why the declaration file is not in force, if it is invalid or unreadable.
+ * @param declarationError Why the declaration file is invalid or unreadable.
  * @param freeBytes The space that new objects can use, without the reserve and the uploads in progress.
- * @param wantedBytes The size of the largest write that lacked space in the last five minutes.
+ * @param wantedBytes The size of the largest write that lacked space in the last five minutes and still would.
  */
 public record Status(
         long generation,
@@ -26,7 +26,7 @@ public record Status(
      * @param bytes The size of all versions and of the parts of open uploads.
      * @param objects The number of versions, without delete markers.
      * @param requests The number of authorized requests since the process started.
-     * @param allowsAnonymous Whether any request without a key is allowed.
+     * @param allowsAnonymous Whether anything is granted to anonymous callers, ignoring the policy's denials.
      * @param deniesMissingKey Whether the policy denies something to an access key that is not declared.
      */
     public record Bucket(
@@ -48,13 +48,16 @@ public record Status(
     public enum State {
         @JsonProperty("Active")
         ACTIVE,
-        /** The declaration does not mention the bucket. Its data is kept. */
+        /** The bucket has left the declaration, or lost its name to a declared one. Its data is kept. */
         @JsonProperty("Undeclared")
         UNDECLARED,
         /** The bucket is being erased. */
         @JsonProperty("Deleting")
         DELETING,
-        /** The bucket is erased when none of its versions is under retention or legal hold. Until then it can be declared again. */
+        /**
+         * The bucket is erased when none of its versions is under retention or legal hold. Until then it can be
+         * declared again.
+         */
         @JsonProperty("Locked")
         LOCKED
     }

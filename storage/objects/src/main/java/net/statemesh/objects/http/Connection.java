@@ -82,7 +82,9 @@ final class Connection {
         return exchange.finish();
     }
 
-    /** Closing a socket with unread input resets it, and the client would lose the response that explains the refusal. */
+    /**
+     * Closing a socket with unread input resets it, and the client would lose the response that explains the refusal.
+     */
     private void linger() throws IOException {
         socket.shutdownOutput();
         expectWithin(LINGER_TIMEOUT);

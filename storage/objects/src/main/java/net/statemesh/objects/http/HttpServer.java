@@ -103,7 +103,9 @@ public final class HttpServer implements AutoCloseable {
         thread.start();
     }
 
-    /** Closes the connection that has waited longest for a request, so that idle pools cannot lock out other clients. */
+    /**
+     * Closes the connection that has waited longest for a request, so that idle pools cannot lock out other clients.
+     */
     private boolean evictIdleConnection() {
         Optional<Connection> oldest = connections.keySet().stream()
                 .filter(Connection::isIdle)

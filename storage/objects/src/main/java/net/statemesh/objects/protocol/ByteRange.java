@@ -13,7 +13,10 @@ public record ByteRange(long start, long end) {
         return end - start;
     }
 
-    /** Parses a Range header. As in S3, the result is null for an invalid header or several ranges, and the whole object is sent. */
+    /**
+     * Parses a Range header. As in S3, the result is null for an invalid header or several ranges, and the whole object
+     * is sent. A start beyond the object is refused.
+     */
     public static @Nullable ByteRange parse(@Nullable String header, long size) {
         Matcher form = FORM.matcher(header == null ? "" : header);
         if (!form.matches() || (form.group(1).isEmpty() && form.group(2).isEmpty())) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checksum of an object or a part.
  *
- * @param value Base64. A composite checksum, which is the checksum of the parts' checksums, ends with a dash and the number of parts.
+ * @param value Base64. A composite checksum, which is the checksum of the parts' checksums, ends with a dash and
+ *     the number of parts.
  */
 public record Checksum(ChecksumAlgorithm algorithm, String value) {
     public static final String COMPOSITE = "COMPOSITE";

@@ -58,7 +58,9 @@ public enum ChecksumAlgorithm {
         };
     }
 
-    /** Returns the CRC of two concatenated byte strings: first * x^(8 * secondLength) + second, modulo the polynomial. */
+    /**
+     * Returns the CRC of two concatenated byte strings: first * x^(8 * secondLength) + second, modulo the polynomial.
+     */
     byte[] concatenate(byte[] first, byte[] second, long secondLength) {
         long shifted = toLong(first);
         long power = one() >>> 8;

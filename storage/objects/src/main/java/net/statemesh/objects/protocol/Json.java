@@ -9,7 +9,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The JSON mapper of this module. It refuses unknown and repeated fields, because ignoring one could drop a restriction. */
+/**
+ * The JSON mapper of this module. It refuses unknown and repeated fields, because ignoring one could drop a
+ * restriction.
+ */
 public final class Json {
     public static final ObjectMapper MAPPER = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -26,7 +29,7 @@ public final class Json {
         }
     }
 
-    /** Reads what {@link #write} stored. */
+    /** Reads JSON that this server has stored. */
     public static <T> T read(byte[] json, Class<T> type) {
         try {
             return MAPPER.readValue(json, type);

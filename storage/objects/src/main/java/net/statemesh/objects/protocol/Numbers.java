@@ -13,7 +13,7 @@ public final class Numbers {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // The message below covers this case too.
+            // The message below covers this case.
         }
         throw S3Error.INVALID_ARGUMENT.with(
                 field + " is '" + text + "', but must be a whole number from " + min + " to " + max + ".");

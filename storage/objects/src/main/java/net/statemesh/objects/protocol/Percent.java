@@ -20,7 +20,7 @@ public final class Percent {
         return encode(text, false);
     }
 
-    /** Leaves slashes as they are. */
+    /** Keeps slashes. */
     public static String encodePath(String text) {
         return encode(text, true);
     }
@@ -38,7 +38,10 @@ public final class Percent {
         return encoded.toString();
     }
 
-    /** Decodes text that has one character per received byte. Invalid UTF-8 is refused, because replacing it would merge distinct keys. */
+    /**
+     * Decodes text that has one character per received byte. Invalid UTF-8 is refused, because replacing it would merge
+     * distinct keys.
+     */
     public static String decode(String raw) {
         ByteBuffer bytes = ByteBuffer.allocate(raw.length());
         try {
@@ -54,7 +57,10 @@ public final class Percent {
         }
     }
 
-    /** Decodes a query string. A name that occurs twice is refused, so that the signature and the operation see the same value. */
+    /**
+     * Decodes a query string. A name that occurs twice is refused, so that the signature and the operation see the same
+     * value.
+     */
     public static Map<String, String> decodeQuery(String raw) {
         Map<String, String> parameters = new LinkedHashMap<>();
         for (String pair : raw.replace('+', ' ').split("&", -1)) {

@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The conditional headers of a request, evaluated in the order of RFC 9110, section 13.2.2. Entity tags are passed without quotes. */
+/**
+ * The conditional headers of a request, evaluated in the order of RFC 9110, section 13.2.2. Entity tags are passed
+ * without quotes.
+ */
 public record Preconditions(
         @Nullable String ifMatch,
         @Nullable String ifNoneMatch,
@@ -22,7 +25,7 @@ public record Preconditions(
                 Dates.parseHttp(headers.apply(prefix + "if-unmodified-since")));
     }
 
-    /** Returns false if the client already has this version. */
+    /** Returns false if the client already has this version. A failed If-Match or If-Unmodified-Since throws. */
     public boolean checkRead(String etag, long modifiedMillis) {
         long modified = modifiedMillis / 1000 * 1000;
         if (ifMatch != null ? !matches(ifMatch, etag) : unmodifiedSince != null && modified > unmodifiedSince) {

@@ -25,7 +25,6 @@ public final class Tags {
         return parse(Xml.parse(document, "Tagging").only("TagSet").get("TagSet").only("Tag"), max);
     }
 
-    /** Parses the {@code Tag} children of an element. */
     public static Map<String, String> parse(Xml parent, int max) {
         Map<String, String> tags = new HashMap<>();
         for (Xml tag : parent.all("Tag")) {

@@ -18,7 +18,7 @@ public record Xml(String name, String text, List<Xml> children) {
     private static final int MAX_ELEMENTS = 50_000;
     private static final int MAX_TEXT_CHARS = 16 << 10;
 
-    /** Parses a document whose root element has the given name. Document types and entities are refused. */
+    /** Parses a document whose root element has the given name. Document types and custom entities are refused. */
     public static Xml parse(byte[] document, String root) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -109,7 +109,6 @@ public record Xml(String name, String text, List<Xml> children) {
         return found == null ? otherwise : Numbers.parse(child, found, min, max);
     }
 
-    /** Returns this element's text, which must be one of the choices. */
     public String oneOf(String... choices) {
         if (!Arrays.asList(choices).contains(text.strip())) {
             throw S3Error.MALFORMED_XML.with(

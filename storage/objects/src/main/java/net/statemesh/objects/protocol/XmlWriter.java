@@ -51,7 +51,6 @@ public final class XmlWriter {
         return value == null ? this : open(name).text(value.toString()).close();
     }
 
-    /** Adds the children of a parsed element. */
     public XmlWriter addChildren(Xml parent) {
         for (Xml child : parent.children()) {
             open(child.name())

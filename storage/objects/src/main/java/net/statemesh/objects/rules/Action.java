@@ -4,7 +4,7 @@ package net.statemesh.objects.rules;
 import net.statemesh.objects.declaration.Permission;
 import org.jspecify.annotations.Nullable;
 
-/** The policy actions, each with the permission that an access key needs for it. */
+/** The policy actions, each with the permission that grants it to an access key. */
 public enum Action {
     ABORT_MULTIPART_UPLOAD("AbortMultipartUpload", Permission.WRITE),
     BYPASS_GOVERNANCE_RETENTION("BypassGovernanceRetention", Permission.ADMIN),

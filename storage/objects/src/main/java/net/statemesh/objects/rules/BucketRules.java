@@ -35,7 +35,7 @@ public record BucketRules(
         this(policy, cors, lifecycle, retention, PublicAccess.NONE, null);
     }
 
-    /** Validates a document and returns the rules with it. A null document removes the setting. */
+    /** Returns the rules with a document, which it validates unless it holds tags. Null removes the setting. */
     public BucketRules with(String bucket, Kind kind, byte @Nullable [] document) {
         return switch (kind) {
             case POLICY -> {

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import net.statemesh.objects.protocol.S3Error;
 
 /**
- * The condition keys of policies. The source address and the transport are missing on purpose: only a proxy's headers could state them,
- * and a client that connects directly can forge those.
+ * The condition keys of policies. The source address and the transport are missing on purpose: only a proxy's headers
+ * could state them, and a client that connects directly can forge those.
  */
 public enum ConditionKey {
     PREFIX("s3:prefix"),

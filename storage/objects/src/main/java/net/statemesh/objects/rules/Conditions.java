@@ -64,7 +64,10 @@ final class Conditions {
         };
     }
 
-    /** Passes if the sign of the comparison is between the bounds. An actual value that is not a number refuses the request. */
+    /**
+     * Passes if the sign of the comparison is between the bounds. An actual value that is not a number refuses the
+     * request.
+     */
     private static Predicate<String> numeric(String expected, int lowest, int highest) {
         if (!expected.matches("-?\\d{1,18}")) {
             throw Policy.malformed("The value '" + expected + "' of a numeric condition must be a whole number.");

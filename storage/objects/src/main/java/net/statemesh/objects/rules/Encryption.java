@@ -6,7 +6,10 @@ import net.statemesh.objects.protocol.Xml;
 import net.statemesh.objects.protocol.XmlWriter;
 import org.jspecify.annotations.Nullable;
 
-/** The server's volume encrypts every object with AES-256 and a key that the zone manages. Clients can ask for that and nothing else. */
+/**
+ * The server encrypts nothing itself, and relies on its volume's AES-256 encryption with a key that the zone manages.
+ * Clients can ask only for that.
+ */
 public final class Encryption {
     public static final String ROOT = "ServerSideEncryptionConfiguration";
     public static final String HEADER = "x-amz-server-side-encryption";

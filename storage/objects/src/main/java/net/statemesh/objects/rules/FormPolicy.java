@@ -17,15 +17,16 @@ import net.statemesh.objects.protocol.Numbers;
 import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 
-/** The signed policy of a browser's upload form. */
+/** The policy of a browser's upload form. The caller verifies its signature. */
 public record FormPolicy(long minBytes, long maxBytes) {
     public static final FormPolicy UNRESTRICTED = new FormPolicy(0, Long.MAX_VALUE);
 
     private static final Set<String> EXEMPT_FIELDS = Set.of("policy", "x-amz-signature", "signature", "awsaccesskeyid");
 
     /**
-     * Checks that the policy has not expired, that each condition holds, and that a condition covers each field. The names of the
-     * fields are lowercase and include {@code bucket}. Returns the sizes that the policy allows.
+     * Checks that the policy has not expired, that each condition holds, and that a condition covers each field except
+     * the exempt and {@code x-ignore-*} ones. The field names are lowercase and include {@code bucket}. Returns the
+     * allowed sizes.
      */
     public static FormPolicy check(String base64, Map<String, String> fields, long nowMillis) {
         JsonNode policy;

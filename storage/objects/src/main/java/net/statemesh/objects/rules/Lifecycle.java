@@ -19,7 +19,7 @@ import net.statemesh.objects.protocol.Tags;
 import net.statemesh.objects.protocol.Xml;
 import org.jspecify.annotations.Nullable;
 
-/** The enabled lifecycle rules of a bucket. As in S3, a period of days ends at the next midnight UTC. */
+/** The enabled lifecycle rules of a bucket. As in S3, a period's end is rounded up to midnight UTC. */
 public record Lifecycle(List<Rule> rules) {
     public static final String ROOT = "LifecycleConfiguration";
     public static final Lifecycle NONE = new Lifecycle(List.of());
@@ -38,7 +38,6 @@ public record Lifecycle(List<Rule> rules) {
         }
     }
 
-    /** What a filter sees of a version. */
     public record Subject(String key, long size, Map<String, String> tags) {}
 
     /** A number of days is 0, and a date is {@link #NEVER}, if the rule does not set it. */

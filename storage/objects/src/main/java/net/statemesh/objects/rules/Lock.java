@@ -19,7 +19,7 @@ public record Lock(String mode, long untilMillis, String legalHold) {
         return legalHold.equals("ON") || isRetained(nowMillis, bypassesGovernance);
     }
 
-    /** A retention in force can only be extended in the same mode. */
+    /** A retention in force can only be extended in the same mode, unless governance is bypassed. */
     public Lock withRetention(String newMode, long newUntilMillis, long nowMillis, boolean bypassesGovernance) {
         if (!newMode.isEmpty() && newUntilMillis <= nowMillis) {
             throw S3Error.INVALID_ARGUMENT.with(

@@ -22,7 +22,9 @@ import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 import org.jspecify.annotations.Nullable;
 
-/** A bucket policy. Parsing refuses everything that evaluation would not enforce, so a stored policy means what it says. */
+/**
+ * A bucket policy. Parsing refuses everything that evaluation would not enforce, so a stored policy means what it says.
+ */
 public final class Policy {
     public static final Policy NONE = new Policy(List.of());
 
@@ -30,7 +32,7 @@ public final class Policy {
     private static final String ARN_PREFIX = "arn:aws:s3:::";
     private static final Pattern PRINCIPAL = Pattern.compile("(?:arn:aws:iam:::user/)?(\\*|[\\w.-]{3,128})");
 
-    /** An explicit denial overrides every permission. */
+    /** A matching Deny overrides every Allow. */
     public enum Decision {
         ALLOW,
         DENY,
@@ -71,12 +73,15 @@ public final class Policy {
         return decision;
     }
 
-    /** Whether any statement allows the action to anyone. */
+    /** Whether any statement allows the action to some principal. */
     public boolean mayAllow(Action action) {
         return rules.stream().anyMatch(rule -> rule.allows && rule.actions.test(action));
     }
 
-    /** Whether any statement allows something to anonymous callers. Conditions do not count, because any caller can meet them. */
+    /**
+     * Whether any statement allows something to anonymous callers. Conditions do not count, because any caller can meet
+     * them.
+     */
     public boolean isPublic() {
         return rules.stream().anyMatch(rule -> rule.allows && rule.isForAnyone);
     }
@@ -203,7 +208,6 @@ public final class Policy {
         return request -> patterns.stream().anyMatch(pattern -> Wildcard.matches(pattern, request.resource));
     }
 
-    /** Reads one value or a list of values. */
     static List<String> texts(String name, JsonNode node) {
         List<String> texts = new ArrayList<>();
         for (JsonNode value : each(name, node)) {

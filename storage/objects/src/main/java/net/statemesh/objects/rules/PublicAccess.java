@@ -69,7 +69,6 @@ public record PublicAccess(Block block, String ownership, boolean hasPublicAcl) 
         return hasPublicAcl && obeysAcls();
     }
 
-    /** Refuses a new {@code public-read} ACL if the public access block says so. */
     public void requireUnblockedAcls() {
         if (block.refusesAcls) {
             throw S3Error.ACCESS_DENIED.with(

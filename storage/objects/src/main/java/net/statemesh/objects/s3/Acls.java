@@ -42,7 +42,7 @@ final class Acls {
                 : xml;
     }
 
-    /** Whether a canned ACL is {@code public-read}. It refuses all others that grant something. */
+    /** Whether a canned ACL is {@code public-read}. It refuses all other grants beyond the owner. */
     static boolean isPublic(@Nullable String canned) {
         if (canned == null || PRIVATE.contains(canned)) {
             return false;
@@ -93,8 +93,9 @@ final class Acls {
     }
 
     /**
-     * Checks a request to make an object public, and returns whether the object must store the ACL. In a bucket that is declared
-     * public it does not, so that making the bucket private again closes it.
+     * Checks a request to make an object public, and returns whether the object must store the ACL. It does not if the
+     * bucket is declared public, or disables ACLs and has a policy that publishes the key. Making the bucket private
+     * then also hides the object.
      */
     static boolean admitPublicObject(Call call, String key) {
         PublicAccess access = call.bucket().rules().access();

@@ -166,7 +166,9 @@ final class BucketSettings {
         };
     }
 
-    /** A stored document is returned as it is, so it gets S3's namespace and loses comments and processing instructions. */
+    /**
+     * A stored document is returned as it is, so it gets S3's namespace and loses comments and processing instructions.
+     */
     private static byte[] normalize(byte[] body, String root) {
         return write(Xml.parse(body, root));
     }

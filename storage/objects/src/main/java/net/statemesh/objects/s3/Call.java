@@ -27,7 +27,10 @@ import net.statemesh.objects.store.Bucket;
 import net.statemesh.objects.store.Version;
 import org.jspecify.annotations.Nullable;
 
-/** An authenticated request to a bucket, with the checks and responses that all operations share. */
+/**
+ * A request to a bucket, with the checks and responses that all operations share. The caller is authenticated or
+ * anonymous, but not necessarily authorized.
+ */
 final class Call {
     static final String XML = "application/xml";
     static final int MAX_SETTING_BYTES = 256 << 10;
@@ -99,7 +102,10 @@ final class Call {
         return decide(action, target, key, versionId) == Policy.Decision.ALLOW;
     }
 
-    /** Whether the caller may read the addressed object. The ACL counts only for the current version, and is looked up last. */
+    /**
+     * Whether the caller may read the addressed object. The ACL counts only without a version ID, and is looked up
+     * last.
+     */
     boolean mayRead(BooleanSupplier hasPublicAcl) {
         return switch (decide(Action.GET_OBJECT, bucket, key(), versionId())) {
             case DENY -> false;
@@ -132,7 +138,10 @@ final class Call {
                 condition -> condition == ConditionKey.VERSION_ID ? versionId : valueOf(condition, exact));
     }
 
-    /** A policy's denial overrides everything. The result is {@code UNSTATED} if only an object's ACL could allow the action. */
+    /**
+     * A policy's denial overrides everything. {@code UNSTATED} means that nothing allows the action, apart from object
+     * ACLs.
+     */
     private static Policy.Decision decide(
             Declaration.@Nullable Key sender,
             Action action,
@@ -158,7 +167,10 @@ final class Call {
         return isAllowed ? Policy.Decision.ALLOW : Policy.Decision.UNSTATED;
     }
 
-    /** A key has a value only where the operation obeys it. Otherwise a client could satisfy a condition with a parameter that has no effect. */
+    /**
+     * Omits listing parameters outside listings, and preconditions in a POST to a bucket. Otherwise a client could
+     * satisfy a condition with a value that has no effect.
+     */
     private @Nullable String valueOf(ConditionKey condition, Action action) {
         boolean isListing = head.key().isEmpty() && head.method().equals("GET") && action != Action.GET_OBJECT;
         boolean isForm = head.key().isEmpty() && head.method().equals("POST");
@@ -187,14 +199,17 @@ final class Call {
                 sender + " is not allowed to perform " + action.policyName() + " in the bucket " + target.name() + ".");
     }
 
-    /** Only a caller that could list a key learns that it is missing. */
+    /** Replaces NoSuchKey with a denial unless the caller could list the key. */
     S3Exception conceal(S3Exception refusal, Bucket target, String key) {
         return refusal.error() == S3Error.NO_SUCH_KEY && !mayList(target, key)
                 ? denied(Action.LIST_BUCKET, target)
                 : refusal;
     }
 
-    /** Whether the caller may request a listing that would show the key: of the bucket, a folder above the key, or the key itself. */
+    /**
+     * Whether the caller may request a listing that would show the key: of the bucket, a folder above the key, or the
+     * key itself.
+     */
     boolean mayList(Bucket target, String key) {
         Stream<String> folders = IntStream.rangeClosed(0, key.length())
                 .filter(end -> end == 0 || key.charAt(end - 1) == '/')

@@ -17,7 +17,7 @@ import net.statemesh.objects.store.Version;
 import net.statemesh.objects.store.Versions;
 import org.jspecify.annotations.Nullable;
 
-/** The source of CopyObject or UploadPartCopy, which the caller is allowed to read. */
+/** The source of CopyObject or UploadPartCopy. {@link #of} authorizes reading it, ignoring its ACL. */
 record CopySource(Bucket bucket, String key, @Nullable String versionId) {
     static final List<String> HEADERS = List.of(
             "x-amz-copy-source",

@@ -19,7 +19,7 @@ import net.statemesh.objects.store.Store;
 import net.statemesh.objects.store.Version;
 import net.statemesh.objects.store.Versions;
 
-/** DeleteObject and DeleteObjects. Deleting what does not exist succeeds. */
+/** DeleteObject and DeleteObjects. Deleting what does not exist succeeds, unless an ETag is required. */
 final class Deletes {
     private static final int MAX_KEYS = 1000;
 

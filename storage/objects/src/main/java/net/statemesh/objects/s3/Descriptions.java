@@ -17,7 +17,10 @@ import net.statemesh.objects.rules.Lock;
 import net.statemesh.objects.store.Description;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the metadata, tags, ACL and lock of a new version from headers or form fields, and checks that the caller may set them. */
+/**
+ * Reads the metadata, tags, ACL and lock of a new version from headers or form fields, and checks that the caller may
+ * set them.
+ */
 final class Descriptions {
     static final String STORAGE_CLASS = "STANDARD";
     static final List<String> CONTENT_HEADERS = List.of(

@@ -20,8 +20,8 @@ import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 
 /**
- * Reads a {@code multipart/form-data} body (RFC 7578) as a sequence of streams. Netty's decoder would write the whole file to disk
- * before the form's signature can be checked.
+ * Reads a {@code multipart/form-data} body (RFC 7578) as a sequence of streams. Netty's decoder would write the whole
+ * file to disk before the form's signature can be checked.
  */
 final class FormReader extends BlockInput {
     private static final int MAX_FIELDS_BYTES = 20 << 10;

@@ -29,7 +29,7 @@ import net.statemesh.objects.store.Store;
 import net.statemesh.objects.store.Version;
 import net.statemesh.objects.store.Versions;
 
-/** PostObject: an upload from a browser's form, which carries its own signature. */
+/** PostObject: an upload from a browser's form, which is signed in its fields or anonymous. */
 final class FormUpload {
     private static final List<String> FIELDS = Stream.concat(
                     Descriptions.HEADERS.stream(), Stream.of("x-amz-checksum-algorithm"))

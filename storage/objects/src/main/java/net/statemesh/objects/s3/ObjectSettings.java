@@ -80,7 +80,7 @@ final class ObjectSettings {
                 .add("RetainUntilDate", Dates.iso(lock.untilMillis())));
     }
 
-    /** An empty document removes the retention. */
+    /** An empty document removes the retention, if {@link Lock#withRetention} allows that. */
     void putRetention(Call call) throws IOException {
         Descriptions.requireObjectLock(call);
         Xml document = Xml.parse(call.document(MAX_DOCUMENT_BYTES), "Retention").only("Mode", "RetainUntilDate");

@@ -91,7 +91,9 @@ final class Reads {
         }
     }
 
-    /** Authorizes a read before it begins. The read checks the ACL again, because the object can be replaced in between. */
+    /**
+     * Authorizes a read before it begins. The read checks the ACL again, because the object can be replaced in between.
+     */
     void authorize(Call call) {
         if (!mayRead(call)) {
             throw call.denied(Action.GET_OBJECT.onVersion(call.versionId()), call.bucket());
@@ -114,7 +116,7 @@ final class Reads {
         get(call, 200);
     }
 
-    /** Sends a whole object with the given status. */
+    /** The status replaces 200, but not 206 or 304. */
     void get(Call call, int status) throws IOException {
         Map<String, String> overrides = overrides(call);
         Download download = new Download(call);

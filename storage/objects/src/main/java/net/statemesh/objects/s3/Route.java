@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param selector The parameter that distinguishes it from other operations with the same method, or empty.
  * @param action The action to authorize, or null if the operation authorizes each key itself.
- * @param options The other parameters and the conditional and {@code x-amz-*} headers that it obeys. A trailing * marks a prefix.
+ * @param options The other parameters and the conditional and {@code x-amz-*} headers that it obeys. A trailing *
+ *     marks a prefix.
  * @param isBuffered Whether it holds a large document in memory.
  */
 record Route(
@@ -54,7 +55,6 @@ record Route(
             "content-type",
             "content-md5");
 
-    /** Sends the response. */
     @FunctionalInterface
     interface Operation {
         void run(Call call) throws IOException;

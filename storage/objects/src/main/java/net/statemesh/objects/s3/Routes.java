@@ -30,7 +30,9 @@ final class Routes {
     private static final List<String> LISTING = List.of("prefix", "delimiter", "encoding-type");
     private static final List<String> CONDITIONS = List.of("if-match", "if-none-match");
     private static final List<String> DOWNLOAD = List.of(VERSION, "x-amz-checksum-mode");
-    /** Some clients repeat these headers of CreateMultipartUpload in the later requests of the upload, which S3 accepts. */
+    /**
+     * Some clients repeat these headers of CreateMultipartUpload in the later requests of the upload, which S3 accepts.
+     */
     private static final List<String> REPEATED = List.of(
             "x-amz-meta-*",
             "x-amz-storage-class",
@@ -204,7 +206,6 @@ final class Routes {
         return found;
     }
 
-    /** Whether a parameter distinguishes an operation. */
     boolean isSelector(String parameter) {
         return !parameter.isEmpty()
                 && routes.stream().anyMatch(route -> route.selector().equals(parameter));

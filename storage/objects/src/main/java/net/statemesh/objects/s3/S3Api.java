@@ -22,7 +22,10 @@ import net.statemesh.objects.store.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles an S3 request: it authenticates the sender, finds the operation, authorizes it, and turns refusals into error documents. */
+/**
+ * Handles an S3 request: it authenticates the sender, finds the operation, authorizes it, and turns refusals into error
+ * documents. Website visits and CORS preflights are not authenticated.
+ */
 public final class S3Api {
     private static final Logger LOG = LoggerFactory.getLogger(S3Api.class);
     /** Limits the listings and long request documents in memory. */
@@ -51,7 +54,7 @@ public final class S3Api {
         this.websites = new Websites(store, routes);
     }
 
-    /** Whether a request came through a custom domain, on which every path belongs to the website. */
+    /** Whether the host is the one that a custom domain's route sets. All its paths belong to the website. */
     public static boolean isOnlyForWebsite(Exchange exchange) {
         return Websites.internalBucket(exchange) != null;
     }

@@ -74,7 +74,10 @@ final class ServiceOperations {
                 && request.query().keySet().stream().allMatch(Route::isCommon);
     }
 
-    /** Succeeds for an existing bucket that the key may write, because many tools call it before they upload. */
+    /**
+     * Succeeds for an existing bucket that the key may write and that fits the request, because many tools call it
+     * before they upload.
+     */
     void createBucket(RequestHead request, Caller caller) throws IOException {
         Declaration.Key key = signer(caller);
         String name = request.bucket();
@@ -128,7 +131,9 @@ final class ServiceOperations {
                         .finish();
     }
 
-    /** An existing bucket is never changed. Tools that create a bucket before they upload treat this refusal as success. */
+    /**
+     * An existing bucket is never changed. Tools that create a bucket before they upload treat this refusal as success.
+     */
     private static void requireAlreadyTrue(PublicAccess wanted, Bucket bucket) {
         PublicAccess actual = bucket.rules().access();
         if (wanted.hasPublicAcl() && !actual.hasPublicAcl() && !bucket.letsAnyoneRead()) {

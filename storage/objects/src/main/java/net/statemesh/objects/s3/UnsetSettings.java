@@ -8,8 +8,8 @@ import net.statemesh.objects.protocol.XmlWriter;
 import net.statemesh.objects.rules.Action;
 
 /**
- * The settings of features that this server lacks. Tools read all settings of a bucket, so each has S3's response for an unset
- * value. A request can turn such a feature off, but not on.
+ * The settings of features that this server lacks. Tools read all settings of a bucket, so each has S3's response for
+ * an unset value. A request can turn such a feature off, but not on.
  */
 final class UnsetSettings {
     private static final String ACCELERATE = "AccelerateConfiguration";

@@ -19,7 +19,10 @@ import net.statemesh.objects.store.Store;
 import net.statemesh.objects.store.Versions;
 import org.jspecify.annotations.Nullable;
 
-/** Serves buckets to browsers. A visitor is always anonymous, so a website shows only what anyone can read through the S3 API. */
+/**
+ * Serves buckets to browsers. A visitor is always anonymous, so a website shows only what anyone can read through the
+ * S3 API.
+ */
 final class Websites {
     /** The host {@code BUCKET.website.internal} serves only the website. The route of a custom domain sets it. */
     private static final List<String> INTERNAL_DOMAINS = List.of("website.internal");
@@ -64,8 +67,8 @@ final class Websites {
     }
 
     /**
-     * Returns the bucket whose website a request visits, or null for an S3 request. The host for path-style requests never serves
-     * a website, because its buckets would share an origin.
+     * Returns the bucket whose website a request visits, or null for an S3 request. The host for path-style requests
+     * never serves a website, because its buckets would share an origin.
      */
     @Nullable
     String addressedBucket(Exchange exchange) {

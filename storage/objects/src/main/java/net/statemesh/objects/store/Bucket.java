@@ -13,7 +13,9 @@ public record Bucket(
         boolean hasObjectLock,
         boolean isPublic,
         BucketRules rules) {
-    /** Whether the declaration lets anyone read every object. A public access block treats that like a public policy. */
+    /**
+     * Whether the declaration lets anyone read every object. A public access block treats that like a public policy.
+     */
     public boolean letsAnyoneRead() {
         return isPublic && !rules.access().block().ignoresPolicy();
     }

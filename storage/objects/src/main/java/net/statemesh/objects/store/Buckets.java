@@ -20,7 +20,7 @@ import net.statemesh.objects.rules.BucketRules;
 import net.statemesh.objects.rules.PublicAccess;
 import org.jspecify.annotations.Nullable;
 
-/** The declaration in force, the buckets and their configuration. Lookups are served from memory. */
+/** The declaration in force, the buckets and their configuration. Keys and active buckets are served from memory. */
 public final class Buckets {
     private static final String ENABLE_LOCK = "UPDATE buckets SET object_lock = 1, versioning = 'ENABLED' WHERE id = ?";
     private static final String ADD_DOCUMENT = "INSERT INTO documents VALUES (?, ?, ?)";
@@ -48,7 +48,7 @@ public final class Buckets {
         return view.keys.get(accessKeyId);
     }
 
-    /** Returns all buckets, sorted by name. */
+    /** Returns the active buckets, sorted by name. */
     public Collection<Bucket> all() {
         return view.buckets.values();
     }
@@ -70,8 +70,8 @@ public final class Buckets {
     }
 
     /**
-     * Whether a caller without a key may do anything in an active bucket, through its declaration, its policy or an ACL. A
-     * policy's denials and conditions are not considered, so only the result false is certain.
+     * Whether a caller without a key may do anything in an active bucket, through its declaration, its policy or an
+     * ACL. A policy's denials and conditions are not considered, so only the result false is certain.
      */
     public boolean allowsAnonymous(String name) {
         Bucket bucket = find(name);
@@ -169,7 +169,9 @@ public final class Buckets {
                 kind.name()));
     }
 
-    /** Validates and stores a document, or removes it if it is null. An object lock document also enables object lock. */
+    /**
+     * Validates and stores a document, or removes it if it is null. An object lock document also enables object lock.
+     */
     public void setDocument(Bucket bucket, BucketRules.Kind kind, byte @Nullable [] document) {
         BucketRules stated = BucketRules.NONE.with(bucket.name(), kind, document);
         change(bucket, sql -> {

@@ -20,13 +20,11 @@ public final class Content implements AutoCloseable {
     /** A piece lies in a data file, or in {@code data} if the file is 0. */
     private record Piece(long file, long offset, long length, ByteBuffer data) {}
 
-    /** Receives the pieces that lie in files. */
     @FunctionalInterface
     public interface FileSink {
         void transfer(FileChannel file, long position, long length) throws IOException;
     }
 
-    /** Receives the pieces that lie in memory. */
     @FunctionalInterface
     public interface BufferSink {
         void write(ByteBuffer bytes) throws IOException;
@@ -81,7 +79,10 @@ public final class Content implements AutoCloseable {
         return range;
     }
 
-    /** The bytes at the beginning that are already in memory. {@link #sendRest} omits what the caller has consumed of them. */
+    /**
+     * The bytes at the beginning that are already in memory. {@link #sendRest} omits what the caller has consumed of
+     * them.
+     */
     public ByteBuffer beginning() {
         return pieces.isEmpty() ? ByteBuffer.allocate(0) : pieces.getFirst().data;
     }

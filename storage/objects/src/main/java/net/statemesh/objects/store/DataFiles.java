@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * The immutable files {@code data/XX/NUMBER}. A file is pinned while a request writes or reads it, and is removed only when it is
- * neither pinned nor named in the database.
+ * The immutable files {@code data/XX/NUMBER}. A file is pinned while a request writes or reads it, and is removed only
+ * when it is neither pinned nor named in the database.
  */
 final class DataFiles {
     private static final int FOLDERS = 256;
@@ -83,7 +83,7 @@ final class DataFiles {
         candidates.add(file);
     }
 
-    /** Removes the discarded files that no request uses. */
+    /** Removes the discarded files that are neither pinned nor named. */
     synchronized void collect() throws IOException {
         // The order matters. A file that is not pinned by its writer and not named can never be named again.
         List<Long> unnamed = new ArrayList<>();

@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * The SQLite database. One thread applies all changes in order, and commits those that are waiting with a single sync. Readers see only
- * what is durable. After an I/O error the state of the disk is unknown, so the database refuses all further work.
+ * The SQLite database. One thread applies all changes in order, and commits those that are waiting with a single sync.
+ * Readers see only what is durable. After an I/O error other than a full disk, the state of the disk is unknown, so the
+ * database refuses all further work.
  */
 final class Database implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
@@ -32,13 +33,12 @@ final class Database implements AutoCloseable {
     private static final int WRITER_CACHE_KIBIBYTES = 8192;
     private static final int READER_CACHE_KIBIBYTES = 2048;
 
-    /** A transaction. An {@link S3Exception} undoes it without affecting the others in its commit. */
+    /** A transaction. A runtime exception undoes it without affecting the others in its commit. */
     @FunctionalInterface
     interface Work<T> {
         T run(Sql sql) throws SQLException;
     }
 
-    /** A transaction without a result. */
     @FunctionalInterface
     interface Change {
         void run(Sql sql) throws SQLException;

@@ -14,7 +14,10 @@ import net.statemesh.objects.rules.Lifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies lifecycle rules, aborts abandoned uploads and erases deleted buckets, in batches that keep other writes moving. */
+/**
+ * Applies lifecycle rules, aborts abandoned uploads and erases deleted buckets, in batches that keep other writes
+ * moving.
+ */
 final class Expiry {
     /** An upload that no lifecycle rule covers is aborted after this time. */
     private static final long MAX_UPLOAD_AGE_MILLIS = 30 * Dates.DAY_MILLIS;

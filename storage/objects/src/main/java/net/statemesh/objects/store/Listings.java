@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Pages of objects, versions and uploads in the order of their keys' bytes. A page costs one index seek, and one more per common prefix. */
+/**
+ * Pages of objects, versions and uploads in the order of their keys' bytes. A page costs one index seek, and one more
+ * per common prefix. Listed versions lack their locks and attributes.
+ */
 public final class Listings {
     static final String RANGE = " WHERE bucket = ? AND (key, position) > (?, ?) AND key < ?";
     static final String ORDER = " ORDER BY key, position";
@@ -50,7 +53,9 @@ public final class Listings {
         return database.read(sql -> new Scan<>(query, VersionRows::readSummary, AFTER_ALL).run(sql, OBJECTS, bucket));
     }
 
-    /** If the marker is a null version that no longer exists, its key is listed again, so that no version is skipped. */
+    /**
+     * If the marker is a null version that no longer exists, its key is listed again, so that no version is skipped.
+     */
     public Page<Version> versions(Bucket bucket, Query query, String versionMarker) {
         return database.read(sql -> {
             long position = switch (versionMarker) {

@@ -49,7 +49,9 @@ final class Schema {
 
     private Schema() {}
 
-    /** Creates the tables in a new database. It refuses if data files exist, because the sweep would then erase them. */
+    /**
+     * Creates the tables in a new database. It refuses if data files exist, because the sweep would then erase them.
+     */
     static void prepare(Sql sql, Path file, boolean hasDataFiles) throws SQLException, IOException {
         long version = sql.number("PRAGMA user_version");
         if (version == 0 && hasDataFiles) {

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 
-/** The free space of the volume. Writes reserve what they need, and leave a remainder with which the database can still delete. */
+/**
+ * The free space of the volume. Writes reserve what they need, and leave a remainder with which the database can still
+ * delete.
+ */
 public final class Space {
     static final long RESERVE_BYTES = 32 << 20;
 

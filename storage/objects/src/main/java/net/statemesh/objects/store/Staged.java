@@ -12,7 +12,10 @@ import net.statemesh.objects.protocol.S3Error;
 import net.statemesh.objects.protocol.S3Exception;
 import org.jspecify.annotations.Nullable;
 
-/** Content that was received but is not yet part of an object. Closing it removes its file unless a transaction has stored it. */
+/**
+ * Content that was received but is not yet part of an object. Closing it discards its file unless a transaction has
+ * stored it.
+ */
 public final class Staged implements AutoCloseable {
     /** Content up to this size is stored in the database, where it needs no sync of its own. */
     static final int MAX_INLINE_BYTES = 64 << 10;
@@ -36,7 +39,10 @@ public final class Staged implements AutoCloseable {
         this.space = space;
     }
 
-    /** Reads the content to its end, and syncs it if it goes into a file. The expected size is negative if it is unknown. */
+    /**
+     * Reads the content to its end, and syncs it if it goes into a file. The expected size is negative if it is
+     * unknown.
+     */
     void receive(InputStream content, long expectedBytes, long maxBytes) throws IOException {
         reserve(Math.max(expectedBytes, 0) + ROW_BYTES);
         byte[] buffer =

@@ -15,7 +15,9 @@ import net.statemesh.machine.Parts;
 
 /** One data folder, which this process uses alone. */
 public final class Store implements AutoCloseable {
-    /** The database keeps this many free pages unless a write lacks space. It returns others in steps of the same size. */
+    /**
+     * The database keeps this many free pages unless a write lacks space. It returns others in steps of the same size.
+     */
     private static final int SPARE_PAGES = 1024;
 
     private final Parts parts;

@@ -14,7 +14,7 @@ import net.statemesh.objects.protocol.Json;
 import net.statemesh.objects.protocol.S3Error;
 import org.jspecify.annotations.Nullable;
 
-/** Multipart uploads. Completing one only changes rows, so it takes the same time for any size. */
+/** Multipart uploads. Completing one only changes rows, and copies no data file. */
 public final class Uploads {
     public static final int MAX_PARTS = 10_000;
 
@@ -122,7 +122,10 @@ public final class Uploads {
         });
     }
 
-    /** Deletes the parts that were not chosen, numbers the others from 1, and gives them their offsets. Returns their total size. */
+    /**
+     * Deletes the parts that were not chosen, numbers the others from 1, and gives them their offsets. Returns their
+     * total size.
+     */
     private long arrange(Sql sql, long content, List<Part> chosen) throws SQLException {
         long start = 0;
         int count = 0;

@@ -73,7 +73,10 @@ final class VersionRows {
         return latest.filter(version -> !version.isMarker()).map(Version::etag).orElse(null);
     }
 
-    /** The fields of a new version that do not depend on the bucket's state. {@code newBytes} are not yet counted in its usage. */
+    /**
+     * The fields of a new version that do not depend on the bucket's state. {@code newBytes} are not yet counted in its
+     * usage.
+     */
     record Draft(String key, long content, long size, long newBytes, String etag, Lock lock, Attributes attributes) {
         static Draft marker(String key) {
             return new Draft(key, 0, 0, 0, "", Lock.NONE, Attributes.NONE);
@@ -131,7 +134,10 @@ final class VersionRows {
                 draft.key, lastPosition, isNull, 0, draft.content, draft.size, draft.etag, now, lock, draft.attributes);
     }
 
-    /** Deletes a version permanently, and makes the next one the latest. Every deletion of a version that can be locked passes here. */
+    /**
+     * Deletes a version permanently unless it is locked, and makes the next one the latest. Every deletion of a version
+     * that can be locked passes here, but {@link #readSummary} omits the lock.
+     */
     void remove(Sql sql, long bucket, Version version, boolean bypassesGovernance) throws SQLException {
         if (version.lock().forbidsDeletion(clock.millis(), bypassesGovernance)) {
             throw S3Error.ACCESS_DENIED.with("Access Denied because the version is under retention or legal hold.");

@@ -17,7 +17,7 @@ import net.statemesh.objects.protocol.S3Exception;
 import net.statemesh.objects.rules.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** Reads, writes and deletes objects. A null version ID stands for the latest version. */
+/** Reads, writes and deletes objects. Callers check permissions. Without a version ID, the latest version is meant. */
 public final class Versions {
     /** The largest object or part that one request can upload. */
     public static final long MAX_UPLOAD_BYTES = 5L << 30;
@@ -35,7 +35,9 @@ public final class Versions {
             @Nullable String ifMatch,
             boolean bypassesGovernance) {}
 
-    /** The version is the delete marker that was added or the version that was removed. It is null if nothing changed. */
+    /**
+     * The version is the delete marker that was added or the version that was removed. It is null if nothing changed.
+     */
     public record Deleted(
             @Nullable Version version, @Nullable S3Exception refusal) {}
 
@@ -190,7 +192,6 @@ public final class Versions {
         });
     }
 
-    /** Refuses a delete marker. */
     public static Version requireObject(Version version, @Nullable String versionId) {
         if (version.isMarker()) {
             throw versionId == null
