@@ -32,9 +32,7 @@ public final class Catalog {
         return Optional.ofNullable(volumes.get(id));
     }
 
-    /**
-     * Returns the volume's new state, or empty if it does not exist. The time is only recorded and affects no decision.
-     */
+    /** Returns the volume's new state, or empty if it does not exist. The time is only recorded, and must not be 0. */
     public Optional<VolumeState> apply(Command command, long atMillis) {
         if (command instanceof Command.Create create) {
             volumes.putIfAbsent(create.volume(), created(create, atMillis));

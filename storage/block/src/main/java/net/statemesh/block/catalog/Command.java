@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A change to one volume in the catalog. Repeating a command is harmless, and an outdated Place, Acquire or Update is
- * ignored. The names are part of the Raft log's format.
+ * A change to one volume in the catalog. Applying it twice in a row is harmless, and an outdated Place, Acquire or
+ * Update is ignored. The names are part of the Raft log's format.
  */
 public sealed interface Command {
     String volume();
@@ -25,7 +25,7 @@ public sealed interface Command {
 
     record RemoveSnapshot(String volume, int id) implements Command {}
 
-    /** Applies only if the volume still has this revision. */
+    /** Applies only if the volume still has this revision, and all in-sync replicas stay. */
     record Place(String volume, long revision, List<String> placed, List<String> leaving) implements Command {}
 
     /**

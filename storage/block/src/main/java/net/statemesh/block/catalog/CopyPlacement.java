@@ -16,11 +16,11 @@ import net.statemesh.block.catalog.VolumeState.Copies;
 
 /**
  * Chooses the nodes for volume replicas. Volumes are thin-provisioned, but placement reserves their full size, so that
- * customers cannot overfill a disk. Each planning round needs a new instance. {@link #plan} must not overlap other
- * calls.
+ * customers cannot overfill a disk. Snapshots are not reserved. Each planning round needs a new instance. {@link #plan}
+ * must not overlap other calls.
  */
 public final class CopyPlacement {
-    /** How long to wait for an unreachable node. Catching up is far cheaper than a rebuild. */
+    /** How long to wait for an unreachable node while writes continue. Catching up is far cheaper than a rebuild. */
     public static final long PATIENCE_MILLIS = 10 * 60_000;
 
     /** Each replica needs a thread, files and a few MiB of heap. */
@@ -42,7 +42,9 @@ public final class CopyPlacement {
         }
     }
 
-    /** Returns the change that this volume needs. Later calls account for it. */
+    /**
+     * Returns the change that this volume needs, unless fewer than two nodes would hold it. Later calls account for it.
+     */
     public Optional<Command.Place> plan(VolumeState volume) {
         Copies copies = volume.copies();
         List<String> placed = new ArrayList<>(copies.placed());
@@ -114,7 +116,7 @@ public final class CopyPlacement {
                 .toList();
     }
 
-    /** Lists the volume's nodes that cannot reserve this size. */
+    /** Explains which of the volume's reachable nodes cannot reserve this size. */
     public List<String> refusalsToGrow(VolumeState volume, long sizeBytes) {
         return volume.copies().placed().stream()
                 .map(hosts::get)

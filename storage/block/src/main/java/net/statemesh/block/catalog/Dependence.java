@@ -41,7 +41,7 @@ public final class Dependence {
 
     /**
      * Returns why the node must stay, if it must. A node with in-sync replicas or a vote must first be marked as
-     * leaving.
+     * leaving. Votes matter only while volumes exist.
      */
     public Optional<String> on(String node) {
         List<VolumeState> volumes = inStepOn.getOrDefault(node, List.of());

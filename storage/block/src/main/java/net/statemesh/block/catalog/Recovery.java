@@ -18,8 +18,8 @@ public final class Recovery {
     private Recovery() {}
 
     /**
-     * Returns the newest entry whose replicas a majority of its own nodes confirm. One node alone, whether outdated or dishonest, cannot
-     * declare its replica to be the one that is in sync.
+     * Returns the newest entry whose replicas a majority of its nodes, and at least two, confirm. One outdated or
+     * dishonest node therefore cannot declare its replica to be in sync.
      *
      * @param remembered the entries for one volume, by node
      */
@@ -38,7 +38,8 @@ public final class Recovery {
     }
 
     /**
-     * Returns the entry of the only node that is left of a volume. No other node can confirm it, and no other replica can be lost by it.
+     * Returns the entry of the only node that is left of a volume. No other node can confirm it, and no other replica
+     * can be lost by it.
      *
      * @param recorded the nodes that had replicas according to the zone's own record, which no node can change
      * @param members all nodes of the zone, including those that are down

@@ -3,7 +3,7 @@ package net.statemesh.block.copy;
 
 import net.statemesh.block.store.Blocks;
 
-/** A replica's response to a {@link Request}. */
+/** A response to a {@link Request}, or the controller's response during a restore. */
 public sealed interface Answer {
     /** Responses without a payload. Their order is part of the protocol. */
     enum Plain implements Answer {
@@ -13,7 +13,7 @@ public sealed interface Answer {
         LACKING,
         /** The replica cannot serve this primary yet; retry. */
         WAIT,
-        /** A later epoch has begun. */
+        /** A later epoch has begun, or the caller may not send this request. */
         FENCED
     }
 
@@ -35,6 +35,6 @@ public sealed interface Answer {
 
     record Verified(int nextExtent) implements Answer {}
 
-    /** Ends the session. */
+    /** Makes a primary end its session and reconnect. */
     record Failed(String why) implements Answer {}
 }

@@ -16,7 +16,7 @@ import net.statemesh.block.store.DiskException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the requests to one volume replica, and rejects those of older epochs. After a disk failure it discards its
+ * Serves the requests to one volume replica, and rejects those of older primaries. After a disk failure it discards its
  * store and recovers from the journal. The caller authorizes peers and validates ranges.
  */
 public final class Copy {
@@ -40,7 +40,7 @@ public final class Copy {
         fence = new Fence(processStartMillis);
     }
 
-    /** Responds on any thread, or returns empty if the call needs the disk. */
+    /** May run on any thread. Returns empty if the call needs the disk. */
     public Optional<Answer> answerAtOnce(Call call) {
         return switch (call.request()) {
             case Request.Probe _ -> Optional.of(fence.holder(clockMillis.getAsLong()));

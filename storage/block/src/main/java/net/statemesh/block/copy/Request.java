@@ -25,7 +25,6 @@ public sealed interface Request {
     /** Requests a lease, which blocks other primaries for {@link Copy#PROMISE_MILLIS}. */
     record Ping(long sentAtMillis) implements Request {}
 
-    /** Releases the lease. */
     record Release() implements Request {}
 
     record Read(int view, long firstBlock, int count) implements Request {}

@@ -14,10 +14,11 @@ import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Makes one extent of one view equal on the given replicas. The caller must block writes to it. Every undamaged in-sync
- * replica is a valid source. The most common digest wins, which needs the least work and outvotes a faulty disk.
+ * Makes one extent of one view equal on the given replicas. The caller must block writes to it. The most common digest
+ * of the undamaged in-sync replicas wins, which needs the least work and outvotes a faulty disk. If all of those in
+ * sync are damaged, the rest are marked as damaged too.
  *
- * @param ended receives whether the repair succeeded
+ * @param ended receives whether the replicas are now equal
  */
 record ExtentRepair(Geometry geometry, List<ReplicaClient> links, int view, int extent, Consumer<Boolean> ended) {
     void start() {

@@ -171,7 +171,6 @@ public final class Head {
         review();
     }
 
-    /** Starts to verify and repair all replicas. */
     public void scrub() {
         maintenance.scrub();
     }

@@ -76,7 +76,6 @@ final class ReplicaMembership {
         return those(link -> link.role() == Role.IN_STEP && !link.holdsLease()).isEmpty();
     }
 
-    /** Marks the replica as in sync. */
     void admit(ReplicaClient link) {
         link.become(Role.IN_STEP, link.identity());
         hasUnreportedChanges = true;

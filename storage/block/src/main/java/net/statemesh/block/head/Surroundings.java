@@ -24,7 +24,10 @@ public interface Surroundings {
     /** Submits a command. The callback receives the new state, or empty if the volume is deleted. It may never run. */
     void decide(Command command, Consumer<Optional<VolumeState>> outcome);
 
-    /** Returns whether the volume's user has written what the snapshot must contain. It is asked on each tick until then. */
+    /**
+     * Returns whether the snapshot may be taken: the file system has flushed, or the attempt has failed. It is called
+     * on each tick until then.
+     */
     default boolean isFlushedFor(int snapshot) {
         return true;
     }

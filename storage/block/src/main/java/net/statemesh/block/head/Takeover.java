@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One attempt to become the primary of a volume.
  *
- * <p>It first probes all placed replicas. It gives up if a writer on another node holds a lease, unless it is forced,
- * or if no in-sync replica responds. Otherwise it asks the catalog for the next epoch, and has won if the new term has
- * its token.
+ * <p>It first probes all placed replicas. It gives up if no in-sync replica responds; for a new volume, any replica
+ * counts. Unless it is forced, it also gives up if a writer on another node holds a lease. Otherwise it asks the
+ * catalog for the next epoch, and has won if the new term has its token.
  *
  * <p>Probing only keeps two nodes from taking the volume from each other forever. The epoch is what prevents two
  * writers.
@@ -35,7 +35,12 @@ public final class Takeover {
 
     public sealed interface Outcome {}
 
-    /** A successful takeover. A writer serves a mount, and the primary does not wait for the suspect nodes. */
+    /**
+     * A successful takeover.
+     *
+     * @param isWriter whether the primary serves a mount
+     * @param suspects nodes that count as unresponsive from the start
+     */
     public record Won(VolumeState volume, boolean isWriter, Set<String> suspects) implements Outcome {}
 
     /** A failed takeover. The reason completes "the volume …". */
@@ -121,7 +126,7 @@ public final class Takeover {
                     + String.join(", ", new TreeSet<>(unresponsive))));
             return;
         }
-        // The previous primary's leases have expired, so do not wait another second for its local replica.
+        // Unless forced, the previous primary's leases have expired. Do not wait another second for its local replica.
         Set<String> suspects = unresponsive.contains(volume.term().head())
                 ? Set.of(volume.term().head())
                 : Set.of();

@@ -181,7 +181,9 @@ public final class CopyStore {
         return slot;
     }
 
-    /** A snapshot that is rebuilt from another replica borrows from the live volume, if they share most of the extent. */
+    /**
+     * A snapshot that is rebuilt from another replica borrows from the live volume, if they share most of the extent.
+     */
     private int snapshotSlot(int extent, Blocks blocks) {
         int live = maps.get(LIVE, extent).slot();
         byte[] liveSeals = files.seals(live);
@@ -218,7 +220,10 @@ public final class CopyStore {
         sparse.save(live, first, count, borrowers);
     }
 
-    /** The checkpoint puts the version into the label's file, which an earlier release reads before it replays the journal. */
+    /**
+     * The checkpoint puts the version into the label's file, which an earlier release reads before it replays the
+     * journal.
+     */
     private void allowSparseSlots() {
         if (label.version() != Label.SPARSE_VERSION) {
             label = new Label(Label.SPARSE_VERSION, label.identity(), label.epoch(), label.snapshots());

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 record Label(int version, long identity, long epoch, List<Integer> snapshots) {
     static final int FIRST_VERSION = 1;
 
-    /** Adds {@linkplain SparseSlots sparse slots}. A replica keeps the first version until it needs one. */
+    /** Adds {@linkplain SparseSlots sparse slots}. A replica keeps version 1 until it needs such a slot. */
     static final int SPARSE_VERSION = 2;
 
     private static final int MAGIC = 0x534d5642; // SMVB

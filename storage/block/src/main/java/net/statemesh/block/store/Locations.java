@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Stores a row for each sparse slot. For every block, the row names the slot that holds its data, or 0 for a hole, and
- * it ends with a checksum. The row of a slot that holds all of its own data is zeros. The store's thread calls
- * {@link #afterCommit} after each journal commit.
+ * it ends with a checksum. The row of a full slot is zeros. The store's thread calls {@link #afterCommit} after each
+ * journal commit.
  */
 final class Locations {
     private final Disk disk;

@@ -60,12 +60,12 @@ final class Slots {
         return slot != 0 && users[slot] == 1 && borrowers[slot] == 0;
     }
 
-    /** Another slot took its place. Its disk space is kept for the next slot that is taken. */
+    /** Ends one view's use. A slot that becomes free keeps its disk space for reuse. */
     void replace(int slot) {
         giveUp(slot, users, replaced);
     }
 
-    /** Releases the slot and returns its disk space to the file system. */
+    /** Ends one view's use. A slot that becomes free is discarded at the next checkpoint. */
     void empty(int slot) {
         giveUp(slot, users, emptied);
     }

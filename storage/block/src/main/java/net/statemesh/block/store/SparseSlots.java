@@ -20,7 +20,10 @@ final class SparseSlots {
     private final Locations locations;
     private final BitSet sparse = new BitSet();
 
-    /** Slots whose row was damaged when the replica was opened. Their lenders are not counted, so the row is never read again. */
+    /**
+     * Slots whose row was damaged when the replica was opened. Their lenders are not counted, so the row is never read
+     * again.
+     */
     private final BitSet unreadable = new BitSet();
 
     SparseSlots(Geometry geometry, Slots slots, SlotFiles files, Locations locations) {
@@ -30,7 +33,10 @@ final class SparseSlots {
         this.locations = locations;
     }
 
-    /** Counts a snapshot's use of a slot while the replica is opened. The slots of the live volume must be counted first. */
+    /**
+     * Counts a snapshot's use of a slot while the replica is opened. The slots of the live volume must be counted
+     * first.
+     */
     void load(int slot) {
         boolean isFirstUse = !slots.isUsed(slot);
         reference(slot, () -> slots.use(slot));
@@ -57,7 +63,6 @@ final class SparseSlots {
         return sparse.get(slot);
     }
 
-    /** Takes a slot that is going to hold all of its own data. */
     int takeFull() {
         int slot = take();
         locations.clear(slot);
@@ -72,7 +77,10 @@ final class SparseSlots {
         return slot;
     }
 
-    /** Takes a sparse slot for {@code extent}. It borrows the blocks that {@code lender} has too, and only the others need data. */
+    /**
+     * Takes a sparse slot for {@code extent}. It borrows the blocks that {@code lender} has too, and only the others
+     * need data.
+     */
     int takeSparse(Blocks extent, int lender) {
         int slot = take();
         byte[] lent = files.seals(lender);
@@ -95,8 +103,9 @@ final class SparseSlots {
     }
 
     /**
-     * Saves the borrowed blocks in a range of the live slot, which is about to be overwritten. Each block is saved once, for the oldest snapshot that
-     * needs it. Short-lived snapshots, such as those of backups, therefore leave nothing behind for older ones.
+     * Saves the borrowed blocks in a range of the live slot, which is about to be overwritten. Each block is saved
+     * once, for the oldest snapshot that needs it. Short-lived snapshots, such as those of backups, therefore leave
+     * nothing behind for older ones.
      *
      * @param candidates the distinct slots that snapshots use for this extent, oldest first
      */
