@@ -14,9 +14,9 @@ import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.wire.Json;
 
 /**
- * Stores the catalog's entries for this node's volumes. If the control machines lose the catalog, the node keeps those
- * volumes and offers the entries for recovery. A backup of the catalog would not do, because it could name an outdated
- * replica as being in sync. Only the report thread uses it.
+ * Stores the catalog's entries for this node's volumes, where control machines vote. If they lose the catalog, the node
+ * keeps those volumes and offers the entries for recovery. A backup of the catalog would not do, because it could name
+ * an outdated replica as being in sync. Only the report thread uses it.
  */
 final class KnownVolumes {
     /** @param foundedAtMillis identifies the catalog that the entry came from */
@@ -36,7 +36,10 @@ final class KnownVolumes {
         unrecovered = Map.of();
     }
 
-    /** Takes the response to this node's report. A volume that is missing from the catalog that once had it was deleted or moved. */
+    /**
+     * Takes the response to this node's report. A volume that is missing from the catalog that once had it was deleted
+     * or moved.
+     */
     void learn(View view) throws IOException {
         List<Entry> lost = entries.stream()
                 .filter(entry -> entry.foundedAtMillis != view.foundedAtMillis()

@@ -13,7 +13,7 @@ import net.statemesh.storage.wire.Credentials;
  * @param reservedBytes disk space that volumes never use
  * @param runFolder an in-memory folder for sockets and the keys of mounted volumes
  * @param pluginFolder where the kubelet looks for sockets
- * @param voters must be the same on all nodes
+ * @param voters the initial voters; in a local zone they are fixed, and must be the same on all nodes
  */
 public record StorageConfig(
         String node,

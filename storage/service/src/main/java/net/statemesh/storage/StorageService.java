@@ -48,8 +48,8 @@ import net.statemesh.storage.wire.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a node's replicas, primaries, catalog voter and CSI driver. It reports to the catalog twice a second and applies
- * the response. The getters are thread-safe.
+ * Runs a node's replicas, primaries and CSI driver, and a catalog voter if the directory lists the node. It reports to
+ * the catalog twice a second and applies the response. The getters are thread-safe.
  */
 public final class StorageService implements AutoCloseable, MeterBinder {
     private static final long REPORT_MILLIS = 500;
@@ -137,12 +137,18 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         return complaint;
     }
 
-    /** Returns whether all replicas here have been in sync once since the start, so that an upgrade may proceed. */
+    /**
+     * Returns whether all replicas here were in sync or leaving at some time since the start, so that an upgrade may
+     * proceed.
+     */
     public boolean hasCaughtUp() {
         return hasCaughtUp;
     }
 
-    /** Lists, one sentence each, what is not in sync on this node now. While it is empty on all nodes, one storage service may restart. */
+    /**
+     * Lists, one sentence each, what is not in sync on this node now. While it is empty on all nodes, one storage
+     * service may restart.
+     */
     public List<String> syncProblems() {
         List<VolumeState> here = replicasHere;
         return here == null

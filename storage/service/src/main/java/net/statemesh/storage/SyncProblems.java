@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.head.HeadStatus;
 
-/** Decides whether the volumes of one node have their full redundancy. A problem keeps its wording while it lasts, so callers can compare lists. */
+/**
+ * Finds the replicas and primaries that one node knows to be out of sync. It ignores the wanted replica count. A
+ * problem keeps its wording while it lasts, so callers can compare lists.
+ */
 final class SyncProblems {
     private SyncProblems() {}
 

@@ -39,9 +39,9 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * This node's member of the catalog's Raft group. It accepts connections only from voters. Reads and writes block and
- * may overlap; callers authorize the commands. One thread changes the voters, and replaces an instance that has died or
- * no longer {@link #fits}.
+ * This node's member of the catalog's Raft group. It accepts connections only from current and next voters. Reads and
+ * writes block and may overlap; callers authorize the commands. The planner thread of {@link CatalogServer} changes the
+ * voters, and replaces an instance that has died or no longer {@link #fits}.
  */
 final class CatalogLog implements AutoCloseable {
     private static final RaftGroupId GROUP =

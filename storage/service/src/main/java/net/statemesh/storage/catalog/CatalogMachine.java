@@ -28,7 +28,7 @@ import org.apache.ratis.util.MD5FileUtil;
 
 /**
  * Adapts the {@link Catalog} to a Ratis state machine. Any thread may read {@link #content}. The leader authorizes and
- * tries commands before logging them.
+ * tries a peer's commands before logging them.
  */
 final class CatalogMachine extends BaseStateMachine {
     /** A Raft log entry. */

@@ -155,7 +155,8 @@ public final class CatalogServer implements AutoCloseable {
     }
 
     /**
-     * A node may only acquire a volume for itself, or update one as its primary. Other commands need the controller.
+     * A node may only acquire a volume for itself, subject to {@link VolumeAccess}, or update one as its primary. Other
+     * commands need the controller.
      */
     private CatalogMachine.Content decide(
             CatalogLog current, CatalogMachine.Content content, String peer, Command command) throws IOException {

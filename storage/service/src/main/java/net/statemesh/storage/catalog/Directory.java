@@ -28,7 +28,6 @@ public record Directory(
         return new Directory(voters, voters, true, controllerAddress);
     }
 
-    /** Returns the current and the next voters. */
     public List<Voter> all() {
         return Stream.concat(voters.stream(), next.stream()).distinct().toList();
     }

@@ -6,8 +6,9 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.wire.Credentials;
 
 /**
- * Decides who may become a volume's primary, which can overwrite and erase every replica. Where nodes vote, any node may, because a voter
- * could bypass a check. Where control machines vote, only a node that runs a pod with the volume may.
+ * Decides who may become a volume's primary, which can overwrite and erase every replica. Where nodes vote, any node
+ * may, because a voter could bypass a check. Where control machines vote, only they, the latest primary and nodes that
+ * run a pod with the volume may.
  *
  * @param leader the name of the voter that decides
  */
@@ -16,7 +17,9 @@ record VolumeAccess(String leader, Roster roster) {
         return Voter.isOnControlMachine(leader);
     }
 
-    /** The current primary gains nothing by it, and must be able to restart while the controller is down. */
+    /**
+     * The latest primary needs no pod: it has access already, and must be able to restart while the controller is down.
+     */
     boolean mayAcquire(String peer, VolumeState volume) {
         return !isEnforced()
                 || Voter.isOnControlMachine(peer)
@@ -25,8 +28,8 @@ record VolumeAccess(String leader, Roster roster) {
     }
 
     /**
-     * Returns whether the peer should repair a volume that no pod uses. A trusted leader does that itself, but only once it knows which
-     * nodes may take the volume back.
+     * Returns whether the peer should repair a volume that no pod uses. A trusted leader does that itself, but only
+     * once it knows which nodes may take the volume back.
      */
     boolean isLeftTo(String peer, VolumeState volume) {
         return isEnforced()
@@ -41,7 +44,10 @@ record VolumeAccess(String leader, Roster roster) {
         return isEnforced() && peer.equals(leader);
     }
 
-    /** A primary stops when the catalog lacks its volume, so it gets no response while the volume may still be recovered. */
+    /**
+     * A primary stops when the catalog lacks its volume, so it gets no response while the volume may still be
+     * recovered.
+     */
     View unlessRecovering(String peer, String volume, View response) throws IOException {
         if (isEnforced()
                 && response.volumes().isEmpty()

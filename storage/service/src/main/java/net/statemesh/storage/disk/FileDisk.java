@@ -122,7 +122,6 @@ final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Deletes the folder. */
     void destroy() throws IOException {
         close();
         if (Files.isDirectory(folder)) {

@@ -79,7 +79,10 @@ public final class FuseServer implements AutoCloseable {
         }
     }
 
-    /** Allocates the file for a new connection. It is written in full, so that a full file system cannot fail a request later. */
+    /**
+     * Allocates the file for a new connection. It is written in full, so that a full file system cannot fail a request
+     * later.
+     */
     public static void createRequestFile(Path requests) throws IOException {
         Files.write(requests, new byte[RequestRing.BYTES]);
     }
@@ -156,7 +159,10 @@ public final class FuseServer implements AutoCloseable {
         }
     }
 
-    /** A volume also ends when the service stops. Its requests then get no error, but stay for the next process. */
+    /**
+     * A request that fails because the attachment has ended gets no reply. The service may only be stopping, and the
+     * next process then serves it.
+     */
     private void complete(Entry entry, Reply reply, @Nullable Throwable failure) {
         if (isClosed || (failure != null && volume.hasEnded())) {
             return;

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Holds the requests that await a reply, in memory that outlives the process. The kernel hands out each request only once, so the next process takes
- * them from here. The memory starts with a table of the requests' offsets, and the rest is a ring buffer. This class is not thread-safe.
+ * Holds the requests that await a reply, in memory that outlives the process. The kernel hands out each request only
+ * once, so the next process takes them from here. The memory starts with a table of the requests' offsets, and the rest
+ * is a ring buffer. This class is not thread-safe.
  */
 final class RequestRing {
     static final int MAX_REQUESTS = 32;
@@ -24,7 +25,9 @@ final class RequestRing {
 
     private static final int TABLE_BYTES = MAX_REQUESTS * Integer.BYTES;
 
-    /** The place of one request. Its table entry is 0 when it is free, and is negated once the request has taken effect. */
+    /**
+     * The place of one request. Its table entry is 0 when it is free, and is negated once the request has taken effect.
+     */
     final class Entry {
         private final int index;
         private final int start;
@@ -39,7 +42,10 @@ final class RequestRing {
             return memory.slice(start, MAX_REQUEST_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         }
 
-        /** After its reply, the kernel may send a newer write to the same blocks. A repetition of this one must not overtake that. */
+        /**
+         * Keeps the next process from repeating the change. Call it before the reply, after which the kernel may send a
+         * newer write to the same blocks.
+         */
         void markApplied() {
             setTable(index, -start);
         }

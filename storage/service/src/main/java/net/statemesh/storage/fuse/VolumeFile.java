@@ -84,7 +84,10 @@ final class VolumeFile {
         return request.getInt(OPCODE_AT) == WRITE ? reply(body(8).putInt(request.getInt(LENGTH_AT))) : Reply.OK;
     }
 
-    /** Every write is durable before its reply. FSYNC therefore gets ENOSYS, after which the kernel completes flushes without asking. */
+    /**
+     * Every write is durable before its reply. FSYNC therefore gets ENOSYS, after which the kernel completes flushes
+     * without asking.
+     */
     CompletableFuture<Reply> perform(ByteBuffer request) {
         return switch (request.getInt(OPCODE_AT)) {
             case READ -> read(request.getLong(OFFSET_AT), request.getInt(LENGTH_AT));
@@ -120,7 +123,10 @@ final class VolumeFile {
                 .thenApply(_ -> reply);
     }
 
-    /** The kernel can split a request inside a block if its buffer is not page-aligned. Both parts change that block, so they take turns. */
+    /**
+     * The kernel can split a request inside a block if its buffer is not page-aligned. Both parts change that block, so
+     * they take turns.
+     */
     private CompletableFuture<?> writeUnaligned(long offset, byte[] data) {
         int skipped = (int) (offset % BLOCK_BYTES);
         lastUnalignedWrite = lastUnalignedWrite

@@ -83,7 +83,7 @@ public final class AttachedVolume implements AutoCloseable {
         return attachment.volume().sizeBytes();
     }
 
-    /** Returns whether the volume was closed, deleted or taken over. */
+    /** Returns whether the attachment has ended, for example by a close, deletion or takeover. */
     public boolean hasEnded() {
         return attachment.ended.isDone();
     }
@@ -106,7 +106,7 @@ public final class AttachedVolume implements AutoCloseable {
                 (first, count, from) -> combiner.write(first, key.seal(first, clear, from, count), isBulk));
     }
 
-    /** Frees up to 4 GiB, except during a restore. The content becomes undefined. */
+    /** Frees up to 4 GiB, whose content becomes undefined. Does nothing during a restore. */
     public CompletableFuture<?> trim(long offset, long length) {
         return attachment.volume().filling() ? CompletableFuture.completedFuture(true) : zero(offset, length);
     }

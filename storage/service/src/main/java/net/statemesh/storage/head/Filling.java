@@ -106,7 +106,10 @@ final class Filling {
         return !attachment.volume().filling() || filled.get(extent);
     }
 
-    /** Whether the extent is filled after one request. Callers share a request, so that no late response overwrites what the application has written. */
+    /**
+     * Whether the extent is filled after one request. Callers share a request, so that no late response overwrites what
+     * the application has written.
+     */
     private CompletableFuture<Boolean> attempt(int extent) {
         fetching.values().removeIf(CompletableFuture::isDone);
         return fetching.computeIfAbsent(

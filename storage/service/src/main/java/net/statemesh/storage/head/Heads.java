@@ -22,7 +22,10 @@ public final class Heads implements AutoCloseable {
         this.around = around;
     }
 
-    /** Returns immediately. {@link Claim} describes the last two parameters. */
+    /**
+     * Ends any earlier attachment on this node, and returns immediately. {@link Claim} describes the last two
+     * parameters.
+     */
     public AttachedVolume attach(String volume, VolumeKey key, long attachment, boolean isResumed) {
         return attach(new Claim(volume, attachment, key.check(), isResumed), key);
     }

@@ -32,7 +32,7 @@ final class SnapshotFlush {
         }
     }
 
-    /** The first call for a snapshot starts the flush. */
+    /** The first call for a snapshot starts the flush. One that fails or times out also counts as done. */
     synchronized boolean isDoneFor(int snapshot) {
         if (snapshot > flushedForSnapshot) {
             flushedForSnapshot = snapshot;

@@ -116,7 +116,6 @@ final class VolumeAttachment {
         }
     }
 
-    /** Passes a catalog entry to the primary. */
     void learn(VolumeState state) {
         loop.execute(() -> Optional.ofNullable(head).ifPresent(current -> current.learn(state)));
     }

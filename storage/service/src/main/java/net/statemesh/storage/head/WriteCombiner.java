@@ -11,8 +11,9 @@ import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Joins the parts of a sequential stream into whole extents, which a replica writes once instead of through its journal. The kernel splits a stream at
- * other boundaries than those of extents. A write completes only when its data is durable, so waiting here risks nothing. This class is not thread-safe.
+ * Joins the parts of a sequential stream into whole extents, which a replica writes once instead of through its
+ * journal. The kernel splits a stream at other boundaries than those of extents. A write completes only when its data
+ * is durable, so waiting here risks nothing. This class is not thread-safe.
  */
 final class WriteCombiner {
     /** The number of streams that are joined at the same time. */
@@ -95,7 +96,7 @@ final class WriteCombiner {
         return prefix.written;
     }
 
-    /** With nothing in flight, the writer may be waiting for these very parts. */
+    /** If no bulk write is in flight, the writer may be waiting for these very parts. */
     private void releaseIfIdle() {
         if (bulkWritesInFlight == 0) {
             releaseAll();

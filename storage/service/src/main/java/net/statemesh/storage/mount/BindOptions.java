@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The options of the bind mount that publishes a volume to one pod. Device files and set-user-ID bits never take effect on a volume.
+ * The options of the bind mount that publishes a volume to one pod. Device files and set-user-ID bits never take effect
+ * on a volume.
  *
  * @param flags the requested flags that the kernel lists for the mount
  */

@@ -15,9 +15,9 @@ import net.statemesh.storage.wire.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The volumes whose mount waits for NodePublishVolume, because only that call names the pod. A kubelet does not repeat
- * NodeStageVolume, so each one has a file that the next process reads. Callers validate ids and serialize each volume's
- * changes.
+ * The disks of migratable virtual machines, whose mount waits for NodePublishVolume because only that call names the
+ * pod. A kubelet does not repeat NodeStageVolume, so each one has a file that the next process reads. Callers validate
+ * ids and serialize each volume's changes.
  */
 final class DeferredVolumes {
     private static final String SUFFIX = ".deferred";

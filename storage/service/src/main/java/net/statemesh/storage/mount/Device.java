@@ -18,7 +18,7 @@ sealed interface Device permits FuseDevice, RelayedDevice, UblkDevice {
     /** Creates the device for a ready volume, and serves it until the result is closed. */
     AutoCloseable connect(AttachedVolume volume) throws IOException, InterruptedException;
 
-    /** Serves a device that the previous process created. The volume need not be ready. */
+    /** Serves a device that the previous process created. It may block until the volume is ready. */
     AutoCloseable resume(AttachedVolume volume) throws IOException, InterruptedException;
 
     /**

@@ -10,7 +10,10 @@ import net.statemesh.storage.fuse.FuseServer;
 import net.statemesh.storage.head.AttachedVolume;
 import org.jspecify.annotations.Nullable;
 
-/** A loop device on a file that the storage service serves through FUSE. An idle shell holds the FUSE connection open while the service restarts. */
+/**
+ * A loop device on a file that the storage service serves through FUSE. An idle shell holds the FUSE connection open
+ * while the service restarts.
+ */
 final class FuseDevice implements Device {
     private static final int DESCRIPTOR = 3;
 
@@ -39,7 +42,7 @@ final class FuseDevice implements Device {
         holder = new PidFile(folder.resolve("holder.pid"));
     }
 
-    /** Whether an earlier process has begun to make it. */
+    /** Whether an earlier process has begun to create the device. */
     boolean exists() {
         return Files.exists(requests());
     }
@@ -74,7 +77,10 @@ final class FuseDevice implements Device {
         LoopDevice.hold(machine, file(), sizeBytes, use);
     }
 
-    /** Without either half the connection ends, so that a mount is never reported as failed while it still takes writes. */
+    /**
+     * Cuts the connection if the holder or the server has failed, so that a mount is never reported as failed while it
+     * still takes writes.
+     */
     @Override
     public boolean isConnected() throws IOException {
         FuseServer current = server;

@@ -33,7 +33,6 @@ public final class NodeMachine {
             exec "$@"
             """;
 
-    /** Runs one command to completion. */
     @FunctionalInterface
     interface Runner {
         SystemProgram.Result run(List<String> words) throws IOException, InterruptedException;

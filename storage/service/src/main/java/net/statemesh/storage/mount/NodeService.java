@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The CSI Node service. Every call is idempotent, also across a restart of the storage service. Calls run concurrently,
- * but only one may change each volume. Ids are validated; any absolute path is trusted.
+ * but one for a volume that is being changed gets ABORTED. Ids are validated; any absolute path is trusted.
  */
 final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
     @FunctionalInterface
@@ -36,7 +36,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
 
     private static final Csi.Nothing NOTHING = Csi.Nothing.getDefaultInstance();
 
-    /** A guest is paused while its request waits. */
+    /** Short, because a migrating guest is paused while its request waits. */
     private static final Duration STANDBY_INTERVAL = Duration.ofMillis(10);
 
     private static final Duration STANDBY_RETRY = Duration.ofSeconds(1);
@@ -312,7 +312,10 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
                 .asException();
     }
 
-    /** Runs one operation per volume at a time. The volume is released before the response, which the next call may follow at once. */
+    /**
+     * Runs one operation per volume at a time. The volume is released before the response, which the next call may
+     * follow at once.
+     */
     private <T> void exclusively(String id, StreamObserver<T> answer, Work<T> work) {
         respond(answer, () -> {
             requireId(id);
@@ -343,7 +346,10 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         CsiDriver.say(answer, result);
     }
 
-    /** Waits for the watchers of standby folders, so that none of them consumes a request that the next service must see. */
+    /**
+     * Waits for the watchers of standby folders, so that none of them consumes a request that the next service must
+     * see.
+     */
     @Override
     public void close() {
         standbys.values().forEach(Thread::interrupt);

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Names a helper process that outlives the storage service. The file's path is among its arguments, which tells it from a later process with that PID. */
+/**
+ * Names a helper process that outlives the storage service. The file's path is among its arguments, which tells it from
+ * a later process with that PID.
+ */
 record PidFile(Path path) {
     private static final Duration STARTING = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);

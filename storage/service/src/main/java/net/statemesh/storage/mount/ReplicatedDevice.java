@@ -13,7 +13,10 @@ import net.statemesh.storage.head.Heads;
 import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.storage.wire.Caller;
 
-/** Joins the primary of a volume to its block device frontend: ublk where the machine has it, then FUSE, and otherwise NBD. */
+/**
+ * Joins the primary of a volume to its block device frontend: ublk where the machine has it, then FUSE, and otherwise
+ * NBD.
+ */
 final class ReplicatedDevice implements VolumeDevice {
     private final String id;
     private final Heads heads;

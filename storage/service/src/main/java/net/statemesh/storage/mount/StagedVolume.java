@@ -59,7 +59,7 @@ final class StagedVolume implements AutoCloseable {
         return Optional.ofNullable(mountPoint);
     }
 
-    /** Checks now why the file system at {@code point} no longer reaches the volume; empty while it does. */
+    /** Checks the file system at {@code point} now. Returns why it has failed, or empty if it works. */
     Optional<String> failure(Path point) throws IOException {
         if (!device.isConnected()) {
             return Optional.of("its block device is disconnected");

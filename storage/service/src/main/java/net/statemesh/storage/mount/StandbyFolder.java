@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the target pod of a live migration sees until it asks for its volume: a tmpfs with two empty files and no capacity for more. The
- * pod asks by writing to one of them. The volume is then mounted on top, and propagates into the running container.
+ * What the target pod of a live migration sees until it asks for its volume: a tmpfs with two empty files and no
+ * capacity for more. The pod asks by writing to one of them. The volume is then mounted on top, and propagates into the
+ * running container.
  */
 record StandbyFolder(NodeMachine machine, Path target) {
     /** The key of the volume context under which a kubelet names the pod. */
@@ -82,8 +83,8 @@ record StandbyFolder(NodeMachine machine, Path target) {
     }
 
     /**
-     * Mounts the volume on top. A bind mount gets its flags in a second step, which does not propagate into the container. They are
-     * therefore set on a draft, and the mount at the target inherits them.
+     * Mounts the volume on top. A bind mount gets its flags in a second step, which does not propagate into the
+     * container. They are therefore set on a draft, and the mount at the target inherits them.
      */
     void cover(Path staged, BindOptions options) throws IOException, InterruptedException {
         if (options.flags().isEmpty()) {

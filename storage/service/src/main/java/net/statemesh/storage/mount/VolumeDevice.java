@@ -28,7 +28,7 @@ interface VolumeDevice {
 
         long sizeBytes();
 
-        /** Whether the volume was closed, deleted or attached to another node. */
+        /** See {@link net.statemesh.storage.head.AttachedVolume#hasEnded}. */
         boolean hasEnded();
 
         void beforeSnapshots(Runnable flush);

@@ -21,7 +21,10 @@ final class VolumeStatistics {
                 .build();
     }
 
-    /** A failed file system has no usage to measure. The entry is there because a kubelet discards a response without one. */
+    /**
+     * A failed file system has no usage to measure. The entry is there because a kubelet discards a response without
+     * one.
+     */
     static Csi.VolumeStats failed(String why) {
         return Csi.VolumeStats.newBuilder()
                 .addUsage(Usage.newBuilder().setUnit(Usage.Unit.BYTES))

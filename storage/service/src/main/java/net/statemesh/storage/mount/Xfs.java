@@ -21,7 +21,10 @@ record Xfs(NodeMachine machine) {
     /** An empty root directory that any user may write to. */
     private static final String PROTOTYPE = "none\n0 0\nd--777 0 0\n$\n";
 
-    /** A newer mkfs would choose features that a node with the oldest kernel cannot mount (hetznercloud/csi-driver#648). Ubuntu 22.04's lacks this file and Debian 12's cannot read it; neither needs it. */
+    /**
+     * A newer mkfs would choose features that a node with the oldest kernel cannot mount (hetznercloud/csi-driver#648).
+     * Ubuntu 22.04's lacks this file and Debian 12's cannot read it; neither needs it.
+     */
     private static final Path FOR_OLDEST_KERNEL = Path.of("/usr/share/xfsprogs/mkfs/lts_5.15.conf");
 
     /**

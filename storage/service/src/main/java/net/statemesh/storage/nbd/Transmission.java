@@ -144,14 +144,17 @@ final class Transmission extends ByteToMessageDecoder {
     }
 
     /**
-     * NO_HOLE protects later writes from ENOSPC. The export for mounts stays sparse: placement has reserved the volume's full size, and mkfs.xfs
-     * would otherwise write its whole log to every replica of a new volume.
+     * NO_HOLE protects later writes from ENOSPC. The export for mounts stays sparse: placement has reserved the
+     * volume's full size, and mkfs.xfs would otherwise write its whole log to every replica of a new volume.
      */
     private boolean mustAllocate(Header header) {
         return (header.flags & NO_HOLE) != 0 && !isSparse;
     }
 
-    /** Writes one extent at a time, and stops for a client that is gone: it may have written newer data over its next connection. */
+    /**
+     * Writes one extent at a time, and stops for a client that is gone: it may have written newer data over its next
+     * connection.
+     */
     private CompletableFuture<?> writeZeroes(ChannelHandlerContext context, long offset, long length) {
         if (!context.channel().isActive()) {
             return CompletableFuture.failedFuture(new IOException("the client has disconnected"));

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches and completes the requests of a ublk device. The kernel requires one thread for both. Other threads call
+ * Fetches and completes the requests of a ublk device. The kernel requires the same thread for both. Other threads call
  * {@link #failAll} and {@link #close}. The device is larger than the volume, so changes are range-checked here.
  */
 public final class UblkQueue implements AutoCloseable {

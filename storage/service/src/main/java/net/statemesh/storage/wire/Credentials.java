@@ -14,7 +14,10 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Trust;
 
-/** The certificate, key and CA files for mutual TLS. A peer's name is its node's name or {@link #CONTROLLER}. */
+/**
+ * The certificate, key and CA files for mutual TLS. A peer's name is that of its node, that of a control machine's
+ * service, or {@link #CONTROLLER}.
+ */
 public record Credentials(Path certificate, Path key, Path authority) {
     /** The controller's peer name and common name. It is not a valid node name. */
     public static final String CONTROLLER = "statemesh:volumes";

@@ -63,7 +63,9 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** The transport closes its connections before it stops their event loops, so a stopped loop has nothing left to do. */
+    /**
+     * The transport closes its connections before it stops their event loops, so a stopped loop has nothing left to do.
+     */
     private void handOver(Runnable task) {
         try {
             loop.execute(task);

@@ -44,7 +44,6 @@ public final class Transport implements AutoCloseable {
     private static final int MAX_LINES = 8_192;
     private static final int CONNECT_MILLIS = 2_000;
 
-    /** Handles incoming connections. */
     @FunctionalInterface
     public interface Service {
         /** The peer's name comes from its certificate. The service must authorize it and validate the topic. */
@@ -173,7 +172,10 @@ public final class Transport implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("'" + address + "' is not address:port"));
     }
 
-    /** An event loop that is shut down while it runs a task exits without closing its channels, so they are closed first. */
+    /**
+     * An event loop that is shut down while it runs a task exits without closing its channels, so they are closed
+     * first.
+     */
     @Override
     public void close() {
         opened.close().awaitUninterruptibly();
