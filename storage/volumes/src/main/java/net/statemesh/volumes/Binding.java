@@ -95,7 +95,10 @@ record Binding(ZoneObjects objects) {
                         .build());
     }
 
-    /** A kubelet passes the first mode to the driver, which then lets a second node stand by. Only one node ever writes. */
+    /**
+     * Lists ReadWriteMany first for a migratable claim. A kubelet passes the first mode to the driver, which then lets
+     * a second node stand by. Only one node ever writes.
+     */
     private static List<String> accessModes(PersistentVolumeClaim claim) {
         List<String> claimed = claim.getSpec().getAccessModes();
         return claim.getMetadata().getAnnotations().containsKey(VolumeNames.MIGRATABLE)
@@ -104,7 +107,6 @@ record Binding(ZoneObjects objects) {
                 : claimed;
     }
 
-    /** Annotates the claim with the reason why it is not bound. */
     void explain(PersistentVolumeClaim claim, String why) {
         update(
                 claim,

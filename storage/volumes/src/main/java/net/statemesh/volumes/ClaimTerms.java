@@ -38,7 +38,7 @@ record ClaimTerms(long sizeBytes, int copies, boolean fast) {
         return new ClaimTerms(sizeOf(claim), Integer.parseInt(copies), disks.equals("fast"));
     }
 
-    /** Returns the size in bytes, rounded up to whole extents. */
+    /** Returns the size in bytes, rounded up to the minimum and to whole extents. */
     static long sizeOf(PersistentVolumeClaim claim) throws IOException {
         Quantity request = claim.getSpec().getResources().getRequests().get("storage");
         String instead = claim.getMetadata().getAnnotations().getOrDefault(VolumeNames.SIZE_INSTEAD, "");

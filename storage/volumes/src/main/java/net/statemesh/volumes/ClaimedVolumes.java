@@ -18,7 +18,7 @@ final class ClaimedVolumes {
     /** Annotation of a Volume: the UID of the claim from which it took its label. */
     private static final String CLAIM_UID = ApiGroup.GROUP + "/claim-uid";
 
-    /** The label of a Volume whose claim has none, because a restore or a user created the claim. */
+    /** The application label of a Volume whose claim has none, because a restore or a user created the claim. */
     private static final String ANY_APPLICATION = "";
 
     private static final Comparator<Volume> BY_LAST_USE = Comparator.comparing(

@@ -32,10 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds each ReadWriteMany or ReadOnlyMany claim to the file system of its name, which it creates if necessary. The
- * PersistentVolume holds no data. It only names the mount Secret in the claim's project, so that a node can read that
- * Secret while it runs a pod with the claim. It runs on one background thread, and deletes unclaimed
- * PersistentVolumes, but never a file system.
+ * Binds each ReadWriteMany or ReadOnlyMany claim of StateMesh's classes to the file system that its name selects, once
+ * that has been ready. It creates a missing one only for an unbound claim. The PersistentVolume holds no data. It only
+ * names the mount Secret in the claim's project, so that a node can read that Secret while it runs a pod with the
+ * claim. This class runs on one background thread, and deletes unclaimed PersistentVolumes, but never a file system.
  */
 final class FileSystemClaims implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileSystemClaims.class);

@@ -15,7 +15,10 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.block.catalog.Dependence;
 import net.statemesh.storage.catalog.View;
 
-/** Sets a condition on each Node that says whether volumes depend on it. A drain waits for that condition. */
+/**
+ * Keeps a Node condition that says whether volumes depend on the node. A missing one means that none do. A drain waits
+ * while it is true.
+ */
 record NodeMarks(ZoneObjects objects, Clock clock) {
     private static final String FREE = "no volume depends on this node";
 

@@ -35,11 +35,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles one volume once: provisions, binds and expands it, manages its snapshots and backups, and writes its
- * status. An instance is confined to one thread. A null claim means that the volume is deleted. It is then destroyed
- * once unused: after a week, on purge, or if it never held data.
+ * status. An instance is confined to one thread. For {@link #run}, a null claim means that the volume is deleted. It is
+ * then destroyed after a week, on purge, or if it never held data, but not while it is mounted or a restore reads its
+ * snapshots.
  */
 final class Reconciliation {
-    /** The dependencies that all reconciliations share. */
     record Dependencies(
             ZoneObjects objects,
             Storage storage,
@@ -175,7 +175,7 @@ final class Reconciliation {
         return recovery.isPresent();
     }
 
-    /** A volume was restored while its purge waited. Its next deletion must keep it for a week again. */
+    /** A claim has undeleted the volume while its purge waited. Its next deletion must keep it for a week again. */
     private void cancelPurge() {
         update(
                 volume.getMetadata(),

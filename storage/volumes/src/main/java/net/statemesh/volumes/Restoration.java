@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * current. Not thread-safe. The caller writes the status.
  */
 final class Restoration {
-    /** How long missing data is reported as a problem of the volume. The list of ranges stays in the status for good. */
+    /**
+     * How long missing data is reported as a problem of the volume. The list of ranges stays in the status for good.
+     */
     private static final Duration LOSS_REPORTED = Duration.ofDays(7);
 
     /** @param claim with the storage class of the backup, if it named none */

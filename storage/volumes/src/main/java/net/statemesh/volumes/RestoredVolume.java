@@ -11,8 +11,8 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.machine.DnsNames;
 
 /**
- * Brings a Volume that came from a zone backup up to date with the catalog. Its list of snapshots is older than the data, and reconciling it as
- * it is would delete every snapshot that was taken after the backup.
+ * Brings a Volume that came from a zone backup up to date with the catalog. Its list of snapshots is older than the
+ * data, and reconciling it as it is would delete every snapshot that was taken after the backup.
  */
 public final class RestoredVolume {
     /** Set by a restore on every Volume, with the time of the restore. */

@@ -12,8 +12,8 @@ import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeStatus;
 
 /**
- * Counts a project's snapshots against its storage quota. The API server counts only claims, so a second ResourceQuota allows claims only what the
- * snapshots have left.
+ * Counts a project's snapshots against its storage quota. The API server counts only claims, so a second ResourceQuota
+ * allows claims only what the snapshots have left.
  */
 record SnapshotQuota(ZoneObjects objects, String project) {
     private static final String STORAGE = "requests.storage";

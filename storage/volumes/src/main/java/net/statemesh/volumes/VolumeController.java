@@ -48,11 +48,12 @@ import org.slf4j.event.Level;
 /**
  * The control loop for volumes. Every 300 ms it surveys the catalog and compares it with the informer caches. It
  * creates a Volume for each new claim, starts a {@link Reconciliation} for each Volume, and updates snapshot quotas and
- * node conditions. It destroys catalog entries that have had no Volume for a week.
+ * node conditions. It destroys catalog entries that have had no Volume for a week. {@link FileSystemClaims} handles the
+ * claims for file systems.
  *
  * <p>One thread runs the loop. Each reconciliation has its own virtual thread, so a slow bucket delays no other volume.
- * At most one runs per volume, and a failed one is retried after five seconds. The caller ensures that only one
- * controller runs in a zone.
+ * At most one runs per volume, and a failure other than a conflict is retried after five seconds. The caller ensures
+ * that only one controller runs in a zone.
  */
 public final class VolumeController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeController.class);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
     private static final int FULL_PERCENT = 95;
 
-    /** Usage is rounded to this many steps, to limit status updates. */
+    /** Usage is rounded up to this many steps of the size, to limit status updates. */
     private static final int STEPS = 256;
 
     /** Builds the status. The complaint is the controller's error, or empty. */

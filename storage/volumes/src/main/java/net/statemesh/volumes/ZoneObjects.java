@@ -37,8 +37,8 @@ import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.storage.mount.CsiDriver;
 
 /**
- * The controller's cached view of the Kubernetes API. Secrets' content is read directly. Thread-safe. The caches are incomplete
- * until {@link #isSynced}, and lag behind writes. Callers must not modify the returned objects.
+ * The controller's cached view of the Kubernetes API. Only {@link #secret} bypasses the caches. Thread-safe. The caches
+ * are incomplete until {@link #isSynced}, and lag behind writes. Callers must not modify the returned objects.
  */
 final class ZoneObjects implements AutoCloseable {
     private static final String BY_FINGERPRINT = "fingerprint";

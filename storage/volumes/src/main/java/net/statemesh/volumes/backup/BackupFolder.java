@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.storage.wire.Json;
 
-/** The layout of a backup folder, and its objects in decrypted form. A read returns empty for an object that is missing or corrupt. */
+/**
+ * The layout of a backup folder, and its objects in decrypted form. A read returns empty for an object that is missing
+ * or corrupt.
+ */
 record BackupFolder(Bucket bucket, BackupKey key) {
     static final String INDEXES = "backups/";
     static final String EXTENTS = "extents/";
@@ -66,7 +69,10 @@ record BackupFolder(Bucket bucket, BackupKey key) {
         return new BackupHistory(names, marks);
     }
 
-    /** The objects that make up a backup apart from its extents. An interrupted deletion in this order leaves a backup that can still be read. */
+    /**
+     * The objects that make up a backup apart from its extents. An interrupted deletion in this order leaves a backup
+     * that can still be read.
+     */
     static List<String> objectsOf(String backup) {
         return List.of(MARKS + backup, DUPLICATES + backup, INDEXES + backup);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * immutable and does no I/O.
  *
  * <p>A backup without a mark was interrupted, was written by an earlier release, or lost its mark. It may or may not be
- * sound, so it never displaces another backup, and it is kept until enough verified backups have replaced it.
+ * sound, so it never displaces a verified backup, and it is kept until enough of those have replaced it.
  */
 final class BackupHistory {
     private static final int MAX_SUGGESTED = 20;
@@ -51,7 +51,6 @@ final class BackupHistory {
                         .orElse(0);
     }
 
-    /** A name that no backup has yet. */
     String freeName(String volume, Instant time) {
         return Stream.iterate(time, taken -> taken.plusSeconds(1))
                 .map(candidate -> BackupName.of(volume, candidate))
@@ -87,8 +86,8 @@ final class BackupHistory {
     }
 
     /**
-     * The volumes whose backups a restored volume continues. A volume that still exists in this zone, or that has been backed up since the restore by
-     * another zone, keeps its own backups: the restore was a drill.
+     * The volumes whose backups a restored volume continues. A volume that still exists in this zone, or that has been
+     * backed up since the restore by another zone, keeps its own backups: the restore was a drill.
      */
     List<String> predecessors(String volume, String restoredBackup, Instant restoredAt, Predicate<String> exists) {
         String origin = BackupName.volumeOf(restoredBackup);

@@ -13,7 +13,7 @@ import net.statemesh.volumes.source.Source;
 
 /** One backup of one volume: it writes and verifies the backup, then applies the retention count. */
 record BackupRun(BackupFolder folder, Backups.Order order, Consumer<BackupProgress> progress) {
-    /** @param names the volume's backups that remain, oldest first */
+    /** @param names the remaining backups of the volume and its predecessors, oldest first */
     record Result(String name, long sentBytes, List<String> names, String warning) {}
 
     Result run(Source snapshot, IntToLongFunction digests, Instant time) throws IOException {

@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules a backup of each configured volume daily and on request. Thread-safe. Only {@link #tend} starts backups,
- * each on its own thread, and one at a time per project and per folder.
+ * Schedules a backup of each configured volume daily, on request, and 15 minutes after a failure. Thread-safe. Only
+ * {@link #tend} starts backups, each on its own thread, and one at a time per project and per folder.
  */
 public final class Backups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final Duration DAILY = Duration.ofDays(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(15);
 
-    /** Each belongs to another project, so a slow bucket delays only its owner. */
+    /** Each running backup belongs to a different project, so one project cannot block all others. */
     private static final int MAX_RUNNING = 3;
 
     /**
@@ -90,7 +90,7 @@ public final class Backups implements AutoCloseable {
         return volume.startsWith("trial-");
     }
 
-    /** Whether no backup is running. Any backup snapshot is then left over from an earlier process. */
+    /** Whether no backup is running. */
     public synchronized boolean isIdle() {
         running.keySet().removeIf(thread -> !thread.isAlive());
         return running.isEmpty();

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import net.statemesh.storage.wire.Json;
 
-/** The only unencrypted object of a backup folder. No backup can be read without its salt, so the folder holds it twice. */
+/**
+ * The only unencrypted object of a backup folder. No backup can be read without its salt, so the folder holds it twice.
+ */
 record FolderLabel(int format, String salt, String check) {
     private static final int FORMAT = 1;
     private static final String NAME = "statemesh.json";
@@ -19,7 +21,10 @@ record FolderLabel(int format, String salt, String check) {
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern SALT = Pattern.compile("\\p{XDigit}{" + 2 * SALT_BYTES + "}");
 
-    /** Derives the folder's key. A writer also initializes an empty folder, and replaces a label that is missing or corrupt. */
+    /**
+     * Derives the folder's key. A writer also initializes an empty folder, and repairs one instance of the label from
+     * the other.
+     */
     static BackupKey unlock(Bucket bucket, String passphrase, boolean isWriter) throws IOException {
         boolean exists = false;
         boolean isReadable = false;

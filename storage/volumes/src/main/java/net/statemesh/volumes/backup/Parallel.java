@@ -12,7 +12,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs requests to a bucket concurrently. One slow request does not hold up the others, and the first failure cancels them. */
+/**
+ * Runs requests to a bucket concurrently. One slow request does not hold up the others, and the first failure cancels
+ * them.
+ */
 final class Parallel {
     static final int MAX_REQUESTS = 16;
 

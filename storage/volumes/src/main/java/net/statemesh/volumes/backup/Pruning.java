@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Deletes expired backups, and the extents that no other backup uses. A problem here never fails the backup: it becomes a warning. */
+/**
+ * Deletes expired backups, and the extents that no other backup uses. A problem here never fails the backup: it becomes
+ * a warning.
+ */
 final class Pruning {
-    /** A key that may not delete would otherwise be refused once for each object. */
+    /** An access key that may not delete would otherwise be refused once for each object. */
     private static final int MAX_REFUSALS = 10;
 
     /** @param warning empty if there was no problem */

@@ -10,8 +10,8 @@ import net.statemesh.volumes.source.Source;
 
 /**
  * An open backup folder. Each backup is an index of extents, and backups share the extents that they have in common.
- * The folder and the passphrase are all that a restore needs. Callers ensure that a folder has one writer at a time.
- * Thread-safe. It owns the bucket, and its sources can be read only while it is open.
+ * The folder and the passphrase are all that a restore needs. {@link Backups} allows one writer per folder, but only
+ * within its zone. Thread-safe. It owns the bucket, and its sources can be read only while it is open.
  */
 public final class Repository implements AutoCloseable {
     /**
@@ -54,8 +54,8 @@ public final class Repository implements AutoCloseable {
     }
 
     /**
-     * Selects the newest verified backup that matches. A backup without a verification mark is selected only if no verified one matches. The method fails
-     * rather than guess between unrelated volumes.
+     * Selects the newest verified backup that matches. A backup without a verification mark is selected only if no
+     * verified one matches. The method fails rather than guess between unrelated volumes.
      *
      * @param prefix the beginning of the backup's name; may be empty
      * @param volume the name or id of the volume that was backed up; empty for any

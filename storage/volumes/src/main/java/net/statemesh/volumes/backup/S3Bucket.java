@@ -17,7 +17,10 @@ public final class S3Bucket implements Bucket {
     private final String url;
     private final S3Folder folder;
 
-    /** Connects to a folder. With {@code mayBeNear}, customers may use plain HTTP, and addresses of private networks or of this machine. */
+    /**
+     * Connects to a folder. With {@code mayBeNear}, customers may use plain HTTP, and addresses of private networks or
+     * of this machine.
+     */
     public S3Bucket(String url, BackupAccess access, boolean mayBeNear) throws IOException {
         this(url, access, mayBeNear, new S3Connection());
     }

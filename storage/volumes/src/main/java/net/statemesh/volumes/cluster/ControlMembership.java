@@ -88,7 +88,10 @@ public final class ControlMembership implements Membership, AutoCloseable {
         return new Subject(CONTROL_USER + machine, VolumeNames.CONTROLLER_GROUP);
     }
 
-    /** Records that no machine has the catalog. The controller then starts a new one, and recovers the volumes from their nodes. */
+    /**
+     * Records that no machine has the catalog. The controller then starts a new one, and recovers the volumes from
+     * their nodes.
+     */
     public static void declareCatalogLost(KubernetesClient client) {
         ConfigMap present = Bulletin.in(client).get();
         if (present != null) {
@@ -167,7 +170,10 @@ public final class ControlMembership implements Membership, AutoCloseable {
                 .update();
     }
 
-    /** Returns the storage service of the authenticated caller, if the caller is a node or a control machine of the zone. */
+    /**
+     * Returns the storage service of the authenticated caller, if the caller is a node or a control machine of the
+     * zone.
+     */
     private Optional<String> requester(CertificateSigningRequestSpec request) {
         String user = request.getUsername();
         if (user.startsWith(NODE_USER) && request.getGroups().contains("system:nodes")) {

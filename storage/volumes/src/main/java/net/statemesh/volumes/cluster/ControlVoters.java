@@ -25,7 +25,10 @@ record ControlVoters(NavigableMap<String, String> addresses, String controllerAd
         return new Directory(all, all, true, controllerAddress, generation);
     }
 
-    /** A machine that is only down still counts. The catalog is lost when so many were removed that no majority can return. */
+    /**
+     * A machine that is only down still counts. The catalog is lost when so many were removed that no majority can
+     * return.
+     */
     boolean hasLostCatalog(Directory directory) {
         return Stream.of(directory.voters(), directory.next())
                 .anyMatch(voters -> 2

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import net.statemesh.api.volume.VolumeNames;
 
 /**
- * Elects one active controller. A controller that is cut off from the API would delete snapshots and volumes that it
- * has not seen.
+ * Elects one active controller. One that cannot renew the Lease must stop, because its outdated caches would make it
+ * delete newer snapshots and volumes.
  */
 public final class ControllerLease implements AutoCloseable {
     private static final Duration LEASE_DURATION = Duration.ofSeconds(45);

@@ -27,7 +27,7 @@ record DirectoryPlan(SortedMap<String, String> addresses, String controllerAddre
                 controllerAddress);
     }
 
-    /** Updates only the addresses. Voters that have moved need that to elect a leader. */
+    /** Updates only the addresses, which moved voters need to elect a leader. */
     Directory moved(Directory before) {
         return new Directory(
                 located(before.voters().stream().map(Voter::node).toList(), before),

@@ -43,7 +43,9 @@ record Signer(KubernetesClient client, StorageAuthority authority) {
                 .inform();
     }
 
-    /** Approves and signs a request. Kubernetes deletes old requests itself. */
+    /**
+     * Approves and signs a request, unless it was denied or the node is empty. Kubernetes deletes old requests itself.
+     */
     void answer(CertificateSigningRequest request, Optional<String> node) {
         if (node.isEmpty() || request.getStatus().getCertificate() != null) {
             return;

@@ -10,8 +10,8 @@ import net.statemesh.api.volume.RestoreStatus;
 import net.statemesh.block.store.Geometry;
 
 /**
- * Tracks one restore: how much has been delivered, and which extents are lost. A lost extent is replaced only after the volume's status has recorded the
- * loss, so a crash of the controller cannot hide one. Thread-safe.
+ * Tracks one restore: how much has been delivered, and which extents are lost. A lost extent is replaced only after the
+ * volume's status has recorded the loss, so a crash of the controller cannot hide one. Thread-safe.
  */
 public final class FillProgress {
     /** Stores occasionally deny an object that they have, or deliver one damaged. */

@@ -20,7 +20,8 @@ import net.statemesh.storage.wire.Transport;
 
 /**
  * Serves the extents of volumes that are being restored to their primaries. It encrypts them with the new volume's key,
- * so no node ever holds the key of a bucket or of another volume. Only the volume's primary may read.
+ * so no node ever holds the key of a bucket or of another volume. A connection may read once the catalog has named its
+ * peer as the volume's primary, and is not checked again.
  *
  * <p>Thread-safe, but offers and withdrawals of one volume must not overlap. Each request has its own virtual thread.
  */
@@ -35,7 +36,6 @@ public final class FillServer implements Transport.Service {
 
     private static final int MAX_WAITING_PER_LINE = 1_024;
 
-    /** Looks up the current entry of a volume. */
     @FunctionalInterface
     public interface Catalog {
         Optional<VolumeState> find(String volume) throws IOException, InterruptedException;
@@ -83,7 +83,10 @@ public final class FillServer implements Transport.Service {
         }
     }
 
-    /** False also after a read has failed. The source keeps serving, but should be opened again: replicas may have moved, or credentials changed. */
+    /**
+     * False also after a read has failed. The source keeps serving, but should be opened again: replicas may have
+     * moved, or credentials changed.
+     */
     public boolean offers(String volume) {
         Offer offer = offers.get(volume);
         return offer != null && !offer.hasFailed;
@@ -98,7 +101,7 @@ public final class FillServer implements Transport.Service {
         failures.remove(volume);
     }
 
-    /** Why the last read failed; empty if it succeeded. */
+    /** Why the last read failed; empty if it succeeded or found the object lost. */
     public String failure(String volume) {
         return failures.getOrDefault(volume, "");
     }
@@ -121,7 +124,6 @@ public final class FillServer implements Transport.Service {
         };
     }
 
-    /** Serves one connection. The catalog is asked until it names the peer, and not for each extent after that. */
     IntFunction<Answer> extentsFor(String peer, String volume) {
         AtomicBoolean isPrimary = new AtomicBoolean();
         return extent -> {

@@ -3,7 +3,10 @@ package net.statemesh.volumes.source;
 
 import java.io.IOException;
 
-/** The bucket responded, and the object that holds an extent is missing or corrupt. Other exceptions say nothing about the data. */
+/**
+ * The bucket responded, and the object that holds an extent is missing or corrupt. Other exceptions say nothing about
+ * the data.
+ */
 public final class LostExtentException extends IOException {
     private static final long serialVersionUID = 1;
 
