@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.files.FilesMain;
 
-/** The daemon of one pod's mount. It exits when its network namespace loses the pod's address, and restarts in the pod's next sandbox. */
+/**
+ * The daemon of one pod's mount. It exits when its network namespace loses the pod's address. The mount's holder
+ * restarts it in the next sandbox.
+ */
 public final class DaemonMain {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int EXIT_SANDBOX_GONE = 75;

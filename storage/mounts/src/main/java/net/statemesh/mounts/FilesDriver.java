@@ -21,7 +21,9 @@ import net.statemesh.csi.v1.Plugins;
 import net.statemesh.csi.v1.RegistrationGrpc;
 import org.slf4j.LoggerFactory;
 
-/** The CSI driver for file systems. It registers itself with a kubelet, and starts no process until a pod needs a mount. */
+/**
+ * The CSI driver for file systems. It registers itself with a kubelet, and starts no process until a pod needs a mount.
+ */
 public final class FilesDriver implements AutoCloseable {
     /** On tmpfs, because it holds the secrets of the mounts. */
     private static final Path STATE = Path.of("/run/statemesh-files");
@@ -63,7 +65,10 @@ public final class FilesDriver implements AutoCloseable {
         return storage.resolveSibling("file-cache");
     }
 
-    /** Ends all mounts of a node whose pods are gone, and deletes their keys and caches. No kubelet is left to ask for that. */
+    /**
+     * Ends all mounts of a node whose pods are gone, and deletes their keys and caches. No kubelet is left to ask for
+     * that.
+     */
     public static void removeMounts(Path cache) throws IOException {
         new PodMounts(STATE, cache, 0, new FuseMounter("")).removeAll();
     }

@@ -18,23 +18,24 @@ import net.statemesh.files.config.MountConfig;
 import net.statemesh.files.config.MountFolder;
 
 /**
- * Runs the daemon of each mount in the network namespace of its pod. The daemon then reaches exactly what the pod may reach, whatever
- * endpoint the customer has configured.
+ * Runs the daemon of each mount in the network namespace of its pod. The daemon then reaches exactly what the pod may
+ * reach, whatever endpoint the customer has configured.
  *
  * @param dnsServer the address at which pods reach the node's DNS server
  */
 record FuseMounter(String dnsServer) implements Mounter {
     private static final long CACHE_BYTES = 1L << 30;
 
-    /** A new pod's network and policies can take a moment, during which the bucket is unreachable. */
+    /** How long failures go unreported. The bucket is unreachable until a new pod has its network and policies. */
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(45);
 
     private static final int MAX_CAUSE_LENGTH = 400;
 
     /**
-     * Waits for a process in the control group of the pod $0, and becomes the command in that process's network namespace. A kubelet mounts
-     * volumes before it creates the sandbox. The namespace is checked after it has been opened, because the process ID may have been
-     * reused, and because the runtime puts a process into the group before it leaves the node's namespace.
+     * Waits for a process in the control group of the pod $0, and becomes the command in that process's network
+     * namespace. A kubelet mounts volumes before it creates the sandbox. The namespace is checked after it has been
+     * opened, because the process ID may have been reused, and because the runtime puts a process into the group before
+     * it leaves the node's namespace.
      */
     static final String ENTER_POD = """
             own=$(readlink /proc/self/ns/net) || exit

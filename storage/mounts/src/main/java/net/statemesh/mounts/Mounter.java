@@ -7,7 +7,10 @@ import java.util.Optional;
 
 /** Starts and ends mounts, each of which is identified by its state folder. */
 interface Mounter {
-    /** Returns once the kernel has the mount, which serves requests as soon as the pod has a network. A running one gets the new keys. */
+    /**
+     * Returns once the kernel has the mount, which serves requests as soon as the pod has a network. A running one gets
+     * the new keys.
+     */
     void start(Path state, Path cache, Publication publication) throws IOException;
 
     boolean isRunning(Path state) throws IOException;

@@ -12,7 +12,6 @@ import net.statemesh.csi.v1.NodeGrpc;
 
 /** The CSI Node service. No call accesses a mounted file system, because a customer controls how fast it responds. */
 final class NodeCalls extends NodeGrpc.NodeImplBase {
-    /** The body of a call. */
     @FunctionalInterface
     interface Call<T> {
         T run() throws IOException, StatusException;
@@ -42,7 +41,7 @@ final class NodeCalls extends NodeGrpc.NodeImplBase {
         });
     }
 
-    /** Reports only the condition, with which StateMesh's agent restarts the containers of a failed mount. */
+    /** Reports only the condition. StateMesh's agent restarts the containers of a failed mount. */
     @Override
     public void nodeGetVolumeStats(Csi.VolumeAtPath request, StreamObserver<Csi.VolumeStats> response) {
         respond(response, () -> {
@@ -54,7 +53,10 @@ final class NodeCalls extends NodeGrpc.NodeImplBase {
         });
     }
 
-    /** Each pod has its own mount, so there is nothing to stage. StateMesh's agent calls this regardless of the capabilities. */
+    /**
+     * Each pod has its own mount, so there is nothing to stage. StateMesh's agent calls this regardless of the
+     * capabilities.
+     */
     @Override
     public void nodeStageVolume(Csi.StageRequest request, StreamObserver<Csi.Nothing> response) {
         respond(response, Csi.Nothing::getDefaultInstance);

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mounts of a node. Each has a folder for its state and one for its cache, and nothing about it is kept in memory. */
+/**
+ * The mounts of a node. Each is recorded only in a state folder and a cache folder. Thread-safe: a call for a mount
+ * that is being changed gets ABORTED.
+ */
 final class PodMounts {
     private static final Logger LOG = LoggerFactory.getLogger(PodMounts.class);
 
@@ -44,7 +47,7 @@ final class PodMounts {
         }
     }
 
-    /** A mount that works stays as it is. One that was rejected tries again with the keys of this request. */
+    /** A running mount stays as it is, unless it was rejected. It then tries again with this request's keys. */
     void publish(Publication publication) throws IOException, StatusException {
         Path state = acquire(publication.target());
         try {
@@ -123,7 +126,10 @@ final class PodMounts {
         return state;
     }
 
-    /** Callers can reach one target through different links. The target itself is not resolved, because that would access the mount. */
+    /**
+     * Callers can reach one target through different links. The target itself is not resolved, because that would
+     * access the mount.
+     */
     private Path stateOf(Path target) throws IOException {
         Path parent = Objects.requireNonNullElse(target.getParent(), target);
         Path real = Files.exists(parent) ? parent.toRealPath().resolve(parent.relativize(target)) : target;

@@ -12,9 +12,11 @@ import net.statemesh.csi.v1.Csi;
 import net.statemesh.files.config.FileSystemAccess;
 
 /**
- * A validated request to mount a file system for one pod. The project's owner can write the Secret, so its entries are untrusted.
+ * A validated request to mount a file system for one pod. The project's owner can write the Secret, so its entries are
+ * untrusted.
  *
- * @param service the metadata service's {@code HOST:PORT}; empty for the existing objects of a bucket
+ * @param service the metadata service's {@code HOST:PORT}; empty for a bucket's existing objects, which are
+ *     read-only
  */
 record Publication(
         Path target,

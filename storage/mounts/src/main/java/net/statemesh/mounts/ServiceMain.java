@@ -30,8 +30,8 @@ import net.statemesh.files.model.Quota;
  * <ul>
  *   <li>{@code serve QUOTA_BYTES} and {@code rebuild QUOTA_BYTES} run the service.
  *   <li>{@code check} lists a bucket of existing objects, and becomes ready if that works.
- *   <li>{@code probe} tests the bucket's key, which a service that has started before does not need in order to become ready.
- *   <li>Any other command, such as {@code fsck}, is passed to {@link FilesMain} with the address of the running service.
+ *   <li>{@code probe} tests the bucket's key, because a restarted service becomes ready even with a bad one.
+ *   <li>Any other command, such as {@code fsck}, goes to {@link FilesMain} with the running service's address.
  * </ul>
  */
 public final class ServiceMain {
