@@ -14,9 +14,9 @@ import net.statemesh.builder.stage.Workspace;
 import net.statemesh.cli.build.protocol.BuildChannel;
 
 /**
- * The builder's process. The script {@code connect} starts it in the pod's build container, with the files of the tools container as its
- * root. It can therefore replace all files of the build container with those of a base image, and run commands there that see an ordinary
- * /proc, /dev and cgroup, without any privilege.
+ * The builder's process. The script {@code connect} starts it in the pod's build container, with the files of the tools
+ * container as its root. It can therefore replace the build container's files with those of a base image, and run
+ * commands there that see an ordinary /proc, /dev and cgroup, without extra privileges.
  */
 public final class BuilderMain {
     private static final Path WORK = Path.of("/tmp");

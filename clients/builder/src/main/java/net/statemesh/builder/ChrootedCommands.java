@@ -58,7 +58,9 @@ record ChrootedCommands(Path pipe, Runnable endLeftovers) implements Commands {
         }
     }
 
-    /** setpriv sets the groups. nsenter enters no namespace, and only sets the root, the working directory and the user. */
+    /**
+     * setpriv sets the groups. nsenter enters no namespace, and only sets the root, the working directory and the user.
+     */
     private ProcessBuilder process(Call call) {
         Account user = call.user();
         String groups = Stream.concat(Stream.of(user.gid()), user.groups().stream())
@@ -76,7 +78,8 @@ record ChrootedCommands(Path pipe, Runnable endLeftovers) implements Commands {
                 "-F",
                 "--"));
         command.addAll(call.command());
-        // The root is given as the working directory, because another group may not follow /proc/PID/root.
+        // The root is given as the working directory, because /proc/PID/root is inaccessible once the group has
+        // changed.
         ProcessBuilder process = new ProcessBuilder(command)
                 .directory(call.root().path().toFile())
                 .redirectErrorStream(true)

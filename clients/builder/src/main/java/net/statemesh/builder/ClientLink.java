@@ -23,7 +23,10 @@ import net.statemesh.cli.build.protocol.BuildOrder;
 import net.statemesh.cli.build.protocol.Frame;
 import net.statemesh.cli.build.protocol.RelayedConnections;
 
-/** The pod's side of the channel to the client. The client is its only way to the registry, and holds all credentials. */
+/**
+ * The pod's side of the channel to the client, its only way to the zone's registry. The client keeps the credentials
+ * and passes on only tokens.
+ */
 final class ClientLink implements DeployListener, AutoCloseable {
     private static final int MAX_PROXY_HEAD_BYTES = 4 << 10;
     private static final Duration TOKEN_TIMEOUT = Duration.ofMinutes(2);

@@ -29,7 +29,10 @@ import net.statemesh.images.ImageErrors;
 
 /** One build, from the client's order to the result. */
 record PodBuild(BuildChannel channel, Workspace workspace, Commands commands, Path work) {
-    /** Sends a result or a failure. {@code onLoss} runs when the client disconnects, even after that last message. */
+    /**
+     * Sends a result or a failure. Once the order and sources have arrived, {@code onLoss} runs when the client
+     * disconnects, even after that last message.
+     */
     void serve(Runnable onLoss) throws IOException {
         try (ClientLink link = new ClientLink(channel)) {
             channel.send(Frame.json(Frame.Type.RESULT, build(link, onLoss)));

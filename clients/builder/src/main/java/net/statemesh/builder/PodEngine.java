@@ -79,7 +79,6 @@ record PodEngine(ImageBuild.Means means, Registries registries) implements Image
         return dockerfile;
     }
 
-    /** Returns the build context that remains. */
     static RootFolder deleteIgnored(Path folder, Path dockerfile) throws IOException {
         NavigableSet<String> kept = FolderListing.dockerContext(folder, dockerfile);
         RootFolder context = new RootFolder(folder);

@@ -24,7 +24,10 @@ import net.statemesh.images.ImageReference;
 import net.statemesh.images.LayeredImage;
 import net.statemesh.images.Registry;
 
-/** The zone's registry, which the pod reaches through its client, and public registries, which it reaches as any pod does. */
+/**
+ * The zone's registry, which the pod reaches through its client, and public registries, which it reaches as any pod
+ * does.
+ */
 final class Registries implements ImageBuild.Images, AutoCloseable {
     private static final Pattern NAME = Pattern.compile("([\\w.-]+(?::\\d{1,5})?)/([^:@]+)(?::([^:@]+))?(?:@(.+))?");
 

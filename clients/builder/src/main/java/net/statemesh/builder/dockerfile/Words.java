@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Expands the variables and removes the quotes of one instruction's words (Dockerfile reference, Environment replacement). */
+/**
+ * Expands the variables and removes the quotes of one instruction's words (Dockerfile reference, Environment
+ * replacement).
+ */
 public record Words(Instruction instruction, Map<String, String> variables, char escape) {
     private static final int MAX_CHARS = 1 << 20;
     private static final int MAX_DEPTH = 16;

@@ -17,7 +17,10 @@ import java.util.Optional;
 public record Account(int uid, int gid, List<Integer> groups, String home) {
     private static final String ID = "\\d{1,9}";
 
-    /** Looks up {@code USER[:GROUP]} in the image's /etc/passwd and /etc/group. A number needs no entry there. Empty text is root. */
+    /**
+     * Looks up {@code USER[:GROUP]} in the image's /etc/passwd and /etc/group. A number needs no entry there. Empty
+     * text is root.
+     */
     public static Account of(String text, RootFolder root) throws IOException {
         String[] names = (text.isEmpty() ? "0" : text).split(":", 2);
         Optional<List<String>> user = find(table(root, "/etc/passwd"), names[0]);

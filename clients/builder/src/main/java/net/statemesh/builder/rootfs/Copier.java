@@ -29,7 +29,10 @@ public record Copier(
         RootFolder target,
         @Nullable Account owner,
         @Nullable Integer permissions) {
-    /** The names in {@code source} that match a pattern with {@code *}, {@code ?} and {@code [a-z]}. Throws if a plain name does not exist. */
+    /**
+     * The names in {@code source} that match a pattern with {@code *}, {@code ?} and {@code [a-z]}. Throws if a plain
+     * name does not exist.
+     */
     public static List<String> matches(RootFolder source, String pattern) throws IOException {
         if (Files.exists(source.resolve(pattern))) {
             return List.of(pattern);
@@ -76,7 +79,10 @@ public record Copier(
         }
     }
 
-    /** Copies a file to {@code name}, or the contents of a folder into it. Symbolic and hard links inside a folder stay links. */
+    /**
+     * Copies a file to {@code name}, or the contents of a folder into it. Symbolic and hard links inside a folder stay
+     * links.
+     */
     public void copy(RootFolder source, Path file, String name) throws IOException {
         if (Files.isDirectory(file)) {
             Path to = target.resolve(name);
@@ -89,7 +95,10 @@ public record Copier(
         }
     }
 
-    /** Unlike {@link #copy}, this also copies the owner and mode of a folder itself. The parent of {@code to} must exist. */
+    /**
+     * Unlike {@link #copy}, this also copies the owner and mode of a folder itself. The parent of {@code to} must
+     * exist.
+     */
     public void duplicate(RootFolder source, Path from, Path to) throws IOException {
         copyEntry(source, from, to, new HashMap<>());
     }
@@ -137,7 +146,7 @@ public record Copier(
         if (state.isDirectory()) {
             copyChildren(source, from, to, copiesByInode);
         } else if (state.isFile() && state.modifiedMillis() != 0) {
-            // Uploaded sources have no times, and keep the current one: web servers derive ETags from it.
+            // Uploaded sources have no times, and get the current one: web servers derive ETags from it.
             Files.setLastModifiedTime(to, FileTime.fromMillis(state.modifiedMillis()));
         }
         FileState.set(

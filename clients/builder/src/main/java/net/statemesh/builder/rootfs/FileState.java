@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * What {@code lstat} says about a file. Every change to a file gives it another state, because no program can set the change time.
+ * What {@code lstat} says about a file. No program can set the change time, so every change in a later clock tick gives
+ * another state.
  *
  * @param mode the type and the permissions
  */

@@ -23,7 +23,9 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
-/** Packs the difference between two snapshots as a layer (OCI image specification, Image Layer Filesystem Changeset). */
+/**
+ * Packs the difference between two snapshots as a layer (OCI image specification, Image Layer Filesystem Changeset).
+ */
 public final class LayerWriter {
     /** A third of the default level's time, for layers that are a few percent larger. */
     private static final int GZIP_LEVEL = 3;

@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A folder that is the root of an image's files. Absolute links and {@code ..} stay inside it, as they would in a container.
+ * A folder that is the root of an image's files. Absolute links and {@code ..} stay inside it, as they would in a
+ * container.
  *
  * @param reserved paths below it that are not part of the image, such as mount points
  * @param implied folders that an ignore file excludes, and that remain only as the parents of included files
@@ -31,7 +32,7 @@ public record RootFolder(Path path, Set<Path> reserved, Set<Path> implied) {
         this(path, Set.of());
     }
 
-    /** Follows all links. The result need not exist. */
+    /** Follows all links outside of reserved paths. The result need not exist. */
     public Path resolve(String name) throws IOException {
         Deque<String> pending = new ArrayDeque<>(parts(name));
         Path current = path;
@@ -72,7 +73,7 @@ public record RootFolder(Path path, Set<Path> reserved, Set<Path> implied) {
         return reserved.stream().anyMatch(file::startsWith);
     }
 
-    /** Whether the folder has to stay where it is, because a reserved path is below it. */
+    /** Whether the folder must stay in place, because it is the root or contains a reserved path. */
     public boolean isPinned(Path folder) {
         return folder.equals(path) || reserved.stream().anyMatch(each -> each.startsWith(folder));
     }
@@ -84,7 +85,7 @@ public record RootFolder(Path path, Set<Path> reserved, Set<Path> implied) {
         }
     }
 
-    /** Deletes a file or a tree, if it exists, except for what is reserved. */
+    /** Deletes a file or a tree, if it exists, except for what is reserved or pinned. */
     public void delete(Path file) throws IOException {
         if (file.equals(path) || Files.isDirectory(file, NOFOLLOW_LINKS)) {
             for (Path child : children(file)) {

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.images.ImageErrors;
 
-/** The state of all files of a root folder at one moment. */
+/** The state of a root folder's files at one moment, without reserved paths, devices, sockets and pipes. */
 public record Snapshot(RootFolder root, SortedMap<Path, FileState> files) {
     private static final int MAX_FILES = 500_000;
     private static final Duration PAUSE = Duration.ofMillis(1);

@@ -46,12 +46,18 @@ public final class Unpacker {
         }
     }
 
-    /** Unpacks a plain, gzip or bzip2 archive below {@code folder}. Returns false, and does nothing, if the file is something else. */
+    /**
+     * Unpacks a plain, gzip or bzip2 tar archive below {@code folder}. Throws for xz and zstd, and returns false for
+     * any other file.
+     */
     public static boolean archive(Path file, RootFolder root, String folder) throws IOException {
         return archive(file, new Copier(root, null, null), folder);
     }
 
-    /** As {@link #archive(Path, RootFolder, String)}. The copier creates {@code folder}, and the entries keep their own owners. */
+    /**
+     * As {@link #archive(Path, RootFolder, String)}. The copier creates {@code folder}, and the entries keep their own
+     * owners.
+     */
     public static boolean archive(Path file, Copier copier, String folder) throws IOException {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
                 InputStream content = new BufferedInputStream(decompressed(raw), BUFFER_BYTES)) {

@@ -14,6 +14,9 @@ public interface Commands {
     /** One command. Its working directory {@code folder} is a path in the image. */
     record Call(RootFolder root, List<String> command, Map<String, String> environment, Account user, String folder) {}
 
-    /** Returns the exit code, once the command and everything that it has started have exited. */
+    /**
+     * Returns the exit code, after killing what the command has left running. {@code outputLines} may run on another
+     * thread.
+     */
     int run(Call call, Consumer<String> outputLines) throws IOException;
 }

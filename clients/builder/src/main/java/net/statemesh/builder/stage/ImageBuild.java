@@ -22,13 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One build of a Dockerfile. It runs the stages that its target needs, one after the other. */
 public final class ImageBuild {
-    /** Downloads base images. */
     @FunctionalInterface
     public interface Images {
         LayeredImage pull(String name) throws IOException;
     }
 
-    /** What a build works with. */
     public record Means(Workspace workspace, Images images, Commands commands, DeployListener listener) {}
 
     private final Means means;

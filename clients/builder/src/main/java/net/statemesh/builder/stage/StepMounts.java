@@ -16,7 +16,10 @@ import net.statemesh.builder.rootfs.Copier;
 import net.statemesh.builder.rootfs.FileState;
 import net.statemesh.builder.rootfs.RootFolder;
 
-/** The mounts of one RUN. The pod may not mount anything, so folders are moved into place, and back when this is closed. */
+/**
+ * The mounts of one RUN. The pod may not mount anything, so caches are moved into place and bind sources are copied.
+ * Closing restores what they covered.
+ */
 final class StepMounts implements Closeable {
     private final RootFolder root;
     private final Sources sources;

@@ -13,9 +13,9 @@ import net.statemesh.builder.rootfs.RootFolder;
 /**
  * Where a build keeps its files.
  *
- * @param root the only folder in which commands can run; the build replaces all of its files
+ * @param root the only folder in which commands can run; the build replaces all but its reserved paths
  * @param aside a reserved folder of {@code root}, so that files can be renamed between the two
- * @param layers a folder outside of {@code root}, for everything that commands must not see
+ * @param layers a folder outside of {@code root}, for everything that commands should not see
  */
 public record Workspace(RootFolder root, Path aside, Path layers) {
     /** The build leaves the {@code mountPoints} in {@code root} alone. */
@@ -37,7 +37,7 @@ public record Workspace(RootFolder root, Path aside, Path layers) {
                 Files.createDirectories(layers));
     }
 
-    /** Returns an unused path that commands cannot see. */
+    /** Returns an unused path outside of the root. */
     Path newPlace() throws IOException {
         return Files.createTempDirectory(layers, "").resolve("files");
     }
