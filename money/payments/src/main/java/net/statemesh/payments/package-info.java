@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Settlement on the chain. Start with {@code Payments.sol}, and then {@code settle.Settlement}, which runs in the billing process. All
- * amounts are micro-dollars.
+ * Settlement on the chain. Start with {@code Payments.sol}, and then {@code settle.Settlement}, which runs in the
+ * billing process. All amounts are micro-dollars.
  */
 @NullMarked
 package net.statemesh.payments;

@@ -9,7 +9,10 @@ import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 
-/** Sets up payments on a development chain. Every step is idempotent, and zones with the same account share the contracts. */
+/**
+ * Sets up payments on a development chain. Every step is idempotent, and zones with the same account share the
+ * contracts.
+ */
 public final class DevPayments {
     private static final long DOLLAR = 1_000_000;
     private static final long SUPPLY_MICROS = 1_000_000_000 * DOLLAR;
@@ -19,7 +22,9 @@ public final class DevPayments {
 
     private DevPayments() {}
 
-    /** Deploys the contracts, opens the zone's pot, and gives its settler MESH. The account receives the whole supply. */
+    /**
+     * Deploys the contracts, opens the zone's pot, and gives its settler MESH. The account receives the whole supply.
+     */
     public static Pot install(String rpcUrl, SigningKey account, String zoneName, Address settler) {
         return install(Transactor.shared(Chain.at(rpcUrl), account), zoneName, settler);
     }
@@ -31,14 +36,12 @@ public final class DevPayments {
         return PaymentsContract.open(account, payments, zoneName, settler, HOURLY_CAP_MICROS, terms);
     }
 
-    /** Deploys the stablecoin and {@code Payments}, and returns the address of the latter. */
     public static Address deploy(Transactor account) {
         Address token = account.deploy(
                 Token.creation("Development Dollar", "devUSD", account.address(), SUPPLY_MICROS), Word.ZERO);
         return account.deploy(PaymentsContract.creation(token), Word.ZERO);
     }
 
-    /** Sends a service 100 coins if it has less than half of that. */
     public static void fundGas(Transactor account, Address service) {
         if (account.chain().balanceWei(service).compareTo(GAS_WEI.shiftRight(1)) < 0) {
             account.send(Call.payment(service, GAS_WEI));

@@ -11,9 +11,9 @@ public sealed interface PaymentEvent {
     /** Tokens have arrived for a wallet. */
     record Deposited(String id, Address wallet, long micros) implements PaymentEvent {}
 
-    /** The ledger adds as much of this amount as is available to the wallet's withdrawn total. */
+    /** When the open period closes, the ledger grants as much of this amount as is available. */
     record WithdrawalRequested(String id, Address wallet, long micros) implements PaymentEvent {}
 
-    /** The zone did not settle in time, and the contract now returns all balances. */
+    /** The zone did not settle in time. Wallets now get their balances back from the contract alone. */
     record Closed(String id) implements PaymentEvent {}
 }

@@ -32,7 +32,10 @@ public record PaymentsContract(Chain chain, Pot pot) {
     /** What a wallet has paid in and has been paid, and its threshold for automatic claims. */
     public record Account(long depositedMicros, long claimedMicros, long withdrawnMicros, long autoClaimMicros) {}
 
-    /** The pot's settings and lifetime totals. The owner is the zero address if the pot does not exist. The cap may not apply yet. */
+    /**
+     * The pot's settings and lifetime totals. The owner is the zero address if the pot does not exist. A raised cap is
+     * reported before it applies.
+     */
     public record State(
             Address owner,
             Address settler,
@@ -85,7 +88,6 @@ public record PaymentsContract(Chain chain, Pot pot) {
         return contract().call(function, withZone(arguments));
     }
 
-    /** The same for a view. */
     public AbiValues view(String function, Object... arguments) {
         return contract().view(function, withZone(arguments));
     }

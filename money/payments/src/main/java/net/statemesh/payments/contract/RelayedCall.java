@@ -52,8 +52,8 @@ public record RelayedCall(Kind kind, Address wallet, long micros) {
     }
 
     /**
-     * Whether the call has taken effect with a transaction. The zone can name any successful transaction, including an
-     * earlier one of the same request.
+     * Whether the call has taken effect. The zone is not trusted: it could name any successful transaction, including
+     * an earlier one of the same request.
      *
      * @param afterBlock the newest block before the zone received the call
      */

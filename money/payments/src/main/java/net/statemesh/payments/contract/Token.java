@@ -37,7 +37,6 @@ public record Token(Contract contract) {
         return contract.view("balanceOf", wallet).asWord().toBigInteger();
     }
 
-    /** Raises an allowance if it is too low. */
     public void allow(Transactor owner, Address spender, BigInteger amount) {
         approvals(owner.address(), spender, amount).forEach(owner::send);
     }
@@ -59,7 +58,6 @@ public record Token(Contract contract) {
         return new Authorization(FIRST_RECOVERY_ID + signature.yParity(), signature.r(), signature.s());
     }
 
-    /** The message that {@link #authorize} signs. */
     public TypedMessage authorization(Address owner, Address receiver, long micros, long deadline, Word nonce) {
         return new TypedMessage(
                 new TypedData(contract.view("name").asText(), contract.chain().id(), contract.address()),

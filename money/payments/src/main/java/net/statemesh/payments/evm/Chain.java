@@ -99,7 +99,7 @@ public record Chain(Rpc rpc, String tag) {
         return awaitSuccess(hash);
     }
 
-    /** Returns the receipt of a transaction once it has succeeded. */
+    /** Waits up to two minutes for a transaction to succeed, and returns its receipt. Its block need not be final. */
     public JsonNode awaitSuccess(Word hash) {
         long deadline = System.nanoTime() + RECEIPT_TIMEOUT.toNanos();
         for (int polls = 1;

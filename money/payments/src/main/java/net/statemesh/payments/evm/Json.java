@@ -120,7 +120,9 @@ public final class Json {
         };
     }
 
-    /** The parser's message is left out, because it quotes the text, which may be a key file that was passed by mistake. */
+    /**
+     * The parser's message is left out, because it quotes the text, which may be a key file that was passed by mistake.
+     */
     private static String syntax(IOException e) {
         return "the JSON is malformed or repeats a field"
                 + (e instanceof JsonProcessingException json && json.getLocation() != null

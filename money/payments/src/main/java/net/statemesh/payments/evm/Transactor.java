@@ -13,7 +13,10 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 
-/** Sends the transactions of one account, one at a time. A call that would fail is rejected before it costs gas. */
+/**
+ * Sends the transactions of one account. Threads that share an instance send one at a time. A call that fails in the
+ * gas estimate is not sent.
+ */
 public final class Transactor {
     /** The CREATE2 proxy that is in every StateMesh genesis and on most other chains. */
     static final Address DEPLOYER = Address.ofHex("4e59b44847b379578588920ca78fbf26c0b4956c");
@@ -36,7 +39,7 @@ public final class Transactor {
         return new Transactor(chain, key, "pending");
     }
 
-    /** For a service's own key: a retry replaces a stuck transaction, so duplicates cannot pile up. */
+    /** For a service's own key: a retry reuses the nonce of a stuck transaction, so duplicates cannot pile up. */
     public static Transactor exclusive(Chain chain, SigningKey key) {
         return new Transactor(chain, key, "latest");
     }

@@ -12,7 +12,10 @@ import net.statemesh.evm.type.Word;
 public record TypedData(String name, long chainId, Address contract) {
     static final String DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
 
-    /** The digest to sign for a struct such as {@code Mail(address to,uint256 amount)}, with each field encoded as one word. */
+    /**
+     * The digest to sign for a struct such as {@code Mail(address to,uint256 amount)}, with each field encoded as one
+     * word.
+     */
     public Word digest(String type, Word... fields) {
         Word domain = hashStruct(DOMAIN, Abi.hash(name), Abi.hash("1"), Word.of(chainId), contract.toWord());
         return Keccak256.hash(ByteBuffer.allocate(2 + 2 * Word.BYTES)
@@ -22,7 +25,6 @@ public record TypedData(String name, long chainId, Address contract) {
                 .array());
     }
 
-    /** Hashes the concatenation of words. */
     public static Word hash(Word... words) {
         byte[] bytes = new byte[words.length * Word.BYTES];
         for (int i = 0; i < words.length; i++) {

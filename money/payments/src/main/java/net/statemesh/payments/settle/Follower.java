@@ -3,7 +3,7 @@ package net.statemesh.payments.settle;
 
 import net.statemesh.payments.contract.PaymentsContract;
 
-/** Copies a pot's finalized events into the ledger. */
+/** Copies a pot's finalized events into the ledger. One thread calls it. */
 final class Follower {
     private static final long MAX_BLOCKS = 10_000;
 
@@ -26,7 +26,7 @@ final class Follower {
         long from = followed == 0 ? payments.state().openedBlock() : followed + 1;
         while (from <= head && !Thread.currentThread().isInterrupted()) {
             long to = Math.min(head, from + span - 1);
-            // The span stays halved if the node rejects the query as too large.
+            // Halved in advance, in case the node rejects the query as too large.
             span = Math.max(1, (to - from + 1) / 2);
             ledger.apply(payments.events(from, to), to);
             span = MAX_BLOCKS;

@@ -12,7 +12,10 @@ import net.statemesh.payments.tree.Leaves.Leaf;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pays withdrawals and automatic claims after each final root. Each is its own transaction, so one that fails blocks no other. */
+/**
+ * Pays the withdrawals and automatic claims of the last final root, one transaction each. A reverted payout waits for
+ * the next root and blocks no other. One thread calls it.
+ */
 final class Payouts {
     private static final Logger LOG = LoggerFactory.getLogger(Payouts.class);
 

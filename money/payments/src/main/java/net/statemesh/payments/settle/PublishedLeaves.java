@@ -18,7 +18,7 @@ final class PublishedLeaves {
         this.ledger = ledger;
     }
 
-    /** Empty if no root is final, or if the ledger was restored from a backup that is older than the root. */
+    /** Empty if no root is final, or if the ledger lacks its leaves. */
     Optional<Leaves> lastFinal() {
         return payments.lastFinal().flatMap(posted -> of(posted.root()));
     }

@@ -17,7 +17,10 @@ import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.tree.Leaves;
 
-/** Pays the gas of wallets' calls to this pot. The contract checks signatures and proofs, and this class limits the cost. */
+/**
+ * Pays the gas of wallets' calls to this pot. The contract checks signatures and proofs, and this class limits the
+ * cost.
+ */
 final class Relay {
     private static final int MAX_CONCURRENT = 8;
     private static final int MAX_REQUEST_CHARACTERS = 8_192;
@@ -49,8 +52,8 @@ final class Relay {
         try {
             RelayedCall request = accepted(input);
             Call call = PaymentsContract.ARTIFACT.call(payments.pot().payments(), input);
-            // Only valid calls count, so a caller cannot use up another wallet's quota. The settler must not be the
-            // simulated sender, because the contract requires no signature from the sender.
+            // The simulation comes first, so that invalid calls cannot use up a wallet's quota. Its sender is not the
+            // settler, because the contract skips the signature check for the sender's own wallet.
             payments.chain().simulate(Address.ZERO, call);
             long hour =
                     Duration.ofSeconds(payments.chain().block().timeSeconds()).toHours();

@@ -8,13 +8,13 @@ import java.util.Optional;
 import net.statemesh.evm.type.Address;
 
 /**
- * Counts the relay's requests in an hour. Wallets cost nothing, so a part of the zone's limit is reserved for those
- * with money at stake: using all of it up takes $5,500 in the pot. Pure.
+ * Counts the relay's requests per hour, in memory. Wallets cost nothing, so part of the zone's limit is reserved for
+ * those with money at stake: using all of it up takes $5,500 in the pot.
  */
 final class RelayQuota {
     static final int MAX_PER_WALLET_AND_HOUR = 20;
 
-    /** Requests for which a wallet must have this much at stake each. */
+    /** A part of the limit, for wallets that have {@code stakeMicros} at stake for each of their requests. */
     private record Share(long stakeMicros, int requestsPerHour) {}
 
     private static final List<Share> SHARES =

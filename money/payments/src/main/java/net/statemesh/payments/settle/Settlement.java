@@ -60,7 +60,7 @@ public final class Settlement implements AutoCloseable {
         return problems.values().stream().findFirst();
     }
 
-    /** Serves a request, and may block until a transaction is final. It needs no authentication. */
+    /** Serves an unauthenticated request on any thread. A relay request blocks until its transaction is in a block. */
     public Response handle(String method, String path, String body) {
         try {
             return new Response(200, route(method, path, body));

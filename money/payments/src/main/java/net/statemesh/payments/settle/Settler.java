@@ -17,7 +17,10 @@ import net.statemesh.payments.tree.Leaves.Leaf;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Posts one root for each closed period. Totals are cumulative, so one root also covers all periods that an outage skipped. */
+/**
+ * Posts a root for the last closed period. It waits while a root is pending, and usually skips an unchanged one. Totals
+ * are cumulative, so a root also covers all skipped periods. One thread calls it.
+ */
 final class Settler {
     private static final Logger LOG = LoggerFactory.getLogger(Settler.class);
 

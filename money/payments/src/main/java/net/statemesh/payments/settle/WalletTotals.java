@@ -3,5 +3,5 @@ package net.statemesh.payments.settle;
 
 import net.statemesh.evm.type.Address;
 
-/** A wallet's lifetime totals. Only the spent total may fall, for example after a refund. */
+/** A wallet's lifetime totals. Settlement stops if the earned or withdrawn total falls. */
 public record WalletTotals(Address wallet, long spentMicros, long earnedMicros, long withdrawnMicros) {}

@@ -16,7 +16,10 @@ import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.TypedData;
 
-/** The lifetime totals of all wallets of a pot. Reading a document checks that its leaves produce its root. */
+/**
+ * The lifetime totals of all wallets of a pot. Parsing checks that the leaves produce the document's root; callers
+ * compare that root with the chain.
+ */
 public final class Leaves {
     private static final int VERSION = 1;
 
@@ -135,12 +138,10 @@ public final class Leaves {
         return tree.proof(hash(new Leaf(wallet, kind, total(wallet, kind))));
     }
 
-    /** The call that pays a wallet's earnings. */
     public Call claim(PaymentsContract payments, Address wallet) {
         return payments.call("claim", wallet, total(wallet, Kind.EARNED), proof(wallet, Kind.EARNED));
     }
 
-    /** The call that pays a wallet's withdrawals. */
     public Call withdraw(PaymentsContract payments, Address wallet) {
         return payments.call("withdraw", wallet, total(wallet, Kind.WITHDRAWN), proof(wallet, Kind.WITHDRAWN));
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.evm.TypedData;
 
-/** A tree with the layout of OpenZeppelin's {@code StandardMerkleTree}: a heap that ends with the leaves in descending order. */
+/**
+ * A tree with the layout of OpenZeppelin's {@code StandardMerkleTree}: a heap that ends with the leaves in descending
+ * order.
+ */
 final class MerkleTree {
     private final Word[] nodes;
 
