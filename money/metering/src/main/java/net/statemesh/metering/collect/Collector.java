@@ -27,7 +27,7 @@ public final class Collector implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final int CONCURRENT_NODES = 32;
 
-    /** A node may send a further page for each such time that the collector has missed. */
+    /** A node may send one more page for each hour that the collector is behind. */
     private static final int BACKLOG_SECONDS_PER_PAGE = 3600;
 
     private static final int MAX_PAGES = 64;
@@ -59,7 +59,10 @@ public final class Collector implements AutoCloseable {
         return collector;
     }
 
-    /** The epoch second up to which the master's observations are stored and every live node has been asked; 0 at first. */
+    /**
+     * The epoch second up to which the master's observations are stored and every live node has been asked, even if it
+     * did not respond; 0 at first.
+     */
     public long completeUntil() {
         return completeUntil;
     }
@@ -79,7 +82,10 @@ public final class Collector implements AutoCloseable {
         return INTERVAL;
     }
 
-    /** Records that were left for a later window could arrive after their period is final. */
+    /**
+     * Reads a backlog in several pages, because records left for a later window could miss their period's last
+     * adjustment.
+     */
     private void collectFromNodes() {
         List<MeteredNode> due = nodes.byName().values().stream()
                 .filter(node -> node.live() && !collected.contains(node.key()))

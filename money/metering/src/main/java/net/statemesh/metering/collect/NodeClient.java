@@ -42,7 +42,7 @@ final class NodeClient implements AutoCloseable {
         this.port = port;
     }
 
-    /** Returns the node's valid records after a sequence number, or empty if the node does not respond. */
+    /** Returns the verified records of one page, or empty if the request fails. */
     Optional<List<Evidence>> read(MeteredNode node, long after, Optional<PriceList> terms) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(

@@ -5,7 +5,8 @@ package net.statemesh.metering.evidence;
  * A node's statement that it ran a pod. The byte counts are what the pod sent during the interval.
  *
  * @param subject the pod's UID, or {@link #NODE}
- * @param zoneBytes an upper bound for what routers delivered. Bytes near the edge of a billing period count on both sides.
+ * @param zoneBytes an upper bound for what routers delivered. Bytes near the edge of a billing period count on both
+ *     sides.
  */
 public record Claim(String subject, long from, long to, long zoneBytes, long regionBytes, long internetBytes)
         implements Interval {

@@ -12,10 +12,10 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
 
 /**
- * An immutable batch of statements about usage from one source.
+ * An immutable batch of statements about usage from one source. The constructor validates nothing.
  *
  * @param source {@value #MASTER}, a name that starts with {@value #ROUTER_PREFIX}, or the address of a node key
- * @param sequence orders the batches of a source
+ * @param sequence orders the batches of a source; those of the master or a router can share one
  * @param signature r, s and the y parity in hexadecimal; empty for the zone's own sources
  */
 public record Evidence(String source, long sequence, long from, long to, String payload, String signature)
@@ -23,7 +23,6 @@ public record Evidence(String source, long sequence, long from, long to, String 
     public static final String MASTER = "master";
     public static final String ROUTER_PREFIX = "router-";
 
-    /** The most statements in one batch. */
     public static final int MAX_ROWS = 1000;
 
     /** The longest time that a source waits before it seals a batch. */
@@ -58,7 +57,9 @@ public record Evidence(String source, long sequence, long from, long to, String 
         return digest().toString();
     }
 
-    /** Throws a StateMeshException if this is a node's record that the node has not signed or that exceeds the limits. */
+    /**
+     * Throws a StateMeshException if this is a node's record that the node has not signed or that exceeds the limits.
+     */
     public void verify() {
         if (!comesFromNode()) {
             return;
@@ -86,17 +87,14 @@ public record Evidence(String source, long sequence, long from, long to, String 
         return !source.equals(MASTER) && !source.startsWith(ROUTER_PREFIX);
     }
 
-    /** Empty unless the source is a node. */
     public List<Claim> claims() {
         return comesFromNode() ? Payloads.decode(this, Claim[].class, MAX_NODE_JSON_BYTES) : List.of();
     }
 
-    /** Empty unless the source is the master. */
     public List<Observation> observations() {
         return source.equals(MASTER) ? Payloads.decode(this, Observation[].class, MAX_ZONE_JSON_BYTES) : List.of();
     }
 
-    /** Empty unless the source is a router. */
     public List<Delivery> deliveries() {
         return source.startsWith(ROUTER_PREFIX)
                 ? Payloads.decode(this, Delivery[].class, MAX_ZONE_JSON_BYTES)

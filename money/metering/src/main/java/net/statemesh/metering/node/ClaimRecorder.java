@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import net.statemesh.metering.evidence.Claim;
 import net.statemesh.metering.evidence.Evidence;
 
-/** Turns a node's samples into claims. Pure. */
+/** Turns a node's samples into claims. Not thread-safe. */
 public final class ClaimRecorder {
     /** A longer gap between samples means that the machine was suspended or its clock jumped. It is not claimed. */
     private static final int MAX_GAP_SECONDS = 10;
@@ -45,7 +45,7 @@ public final class ClaimRecorder {
      * Claims the time since the previous sample.
      *
      * @param running the counters of the running pods, by UID
-     * @return the claims to sign now, if the record is full
+     * @return the claims to sign, after a full window or a gap; otherwise none
      */
     public List<Claim> sample(long now, Map<String, SentBytes> running) {
         if (now == sampledAt) {
@@ -77,8 +77,8 @@ public final class ClaimRecorder {
     }
 
     /**
-     * Each period is charged for the smaller of the node's and the routers' counts. No claim therefore crosses an edge,
-     * and the zone bytes that a router may count on the other side of one are claimed there too.
+     * A period's egress is the smaller of the node's and the routers' counts. No claim therefore crosses a period's
+     * edge, and zone bytes that a router may count on the other side are claimed there too.
      */
     private void extend(String subject, long now, SentBytes sent) {
         SentBytes before = counters.getOrDefault(subject, sent);

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Samples a node's pods and serves its signed records at {@code /usage/AFTER_SEQUENCE}. It records nothing until it is first asked. */
+/**
+ * Samples a node's pods and serves its signed records at {@code /usage/AFTER_SEQUENCE}. It records nothing until the
+ * first request ever has created its folder.
+ */
 public final class NodeMeter implements AutoCloseable {
     public static final int PORT = 10_277;
     public static final String PATH = "/usage/";
@@ -74,7 +77,8 @@ public final class NodeMeter implements AutoCloseable {
     }
 
     /**
-     * @param collectors the only addresses that may ask. Each request adds a record, so others could push unpaid records out of the queue.
+     * @param collectors the only addresses that may ask. Each request adds a record, so others could push unpaid
+     *     records out of the queue.
      * @param running returns the counters of the running pods, by UID
      * @param prices reads the zone's price list from the API server
      */
@@ -102,7 +106,6 @@ public final class NodeMeter implements AutoCloseable {
         parts.keep(Daemon.start("usage-meter", Set.of(IOException.class), this::sample));
     }
 
-    /** Takes a sample, and returns the time until the next one. */
     public synchronized Duration sample() throws IOException {
         if (queue != null || Files.isDirectory(folder)) {
             store(recorder.sample(clock.instant().getEpochSecond(), running.get()));

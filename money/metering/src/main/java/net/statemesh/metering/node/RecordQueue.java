@@ -14,7 +14,10 @@ import net.statemesh.metering.evidence.Evidence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's latest signed records, one file each. Reading removes nothing, so a restored billing service can read them again. */
+/**
+ * A node's latest signed records, one file each. Reading removes nothing, so a restored billing service can read them
+ * again. A full queue drops the oldest, even if unread. Not thread-safe.
+ */
 final class RecordQueue {
     private static final Logger LOG = LoggerFactory.getLogger(RecordQueue.class);
     private static final ObjectMapper JSON = new ObjectMapper();

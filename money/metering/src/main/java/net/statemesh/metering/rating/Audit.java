@@ -21,7 +21,10 @@ import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Interval;
 import net.statemesh.metering.evidence.Observation;
 
-/** A second, slower calculation of a period that shares no arithmetic with {@link Rating}. It replays each allocation second by second. */
+/**
+ * A second, slower calculation of a period that shares no arithmetic with {@link Rating}. It replays each allocation
+ * second by second.
+ */
 public final class Audit {
     private final long from;
     private final long to;
@@ -35,12 +38,14 @@ public final class Audit {
         this.to = to;
     }
 
-    /** Returns the lines that {@link Rating#rate} must return. It throws a StateMeshException if a node's record is not authentic. */
+    /**
+     * Returns the lines that {@link Rating#rate} must return. It throws a StateMeshException if a node's record is not
+     * authentic.
+     */
     public static List<ChargeLine> recompute(long from, long to, int feeBasisPoints, Iterable<Evidence> evidence) {
         return recompute(from, to, feeBasisPoints, Rounding.of(from, to), evidence);
     }
 
-    /** Recomputes a period with the rounding that it was closed with. */
     public static List<ChargeLine> recompute(
             long from, long to, int feeBasisPoints, Rounding rounding, Iterable<Evidence> evidence) {
         evidence.forEach(Evidence::verify);

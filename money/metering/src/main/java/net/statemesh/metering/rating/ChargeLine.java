@@ -27,7 +27,6 @@ public record ChargeLine(
             .thenComparing(ChargeLine::meter)
             .thenComparingLong(ChargeLine::priceNanos);
 
-    /** The operator's share of the charge. */
     public long operatorMicros() {
         return chargeMicros - feeMicros;
     }

@@ -13,7 +13,10 @@ import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Interval;
 import net.statemesh.metering.evidence.Observation;
 
-/** Selects the evidence that one party needs to check its lines. Signed records stay whole, but they identify pods only by UID. */
+/**
+ * Selects the evidence that one party needs to check its lines. Signed records stay whole, but they identify pods only
+ * by UID.
+ */
 public final class Disclosure {
     private Disclosure() {}
 

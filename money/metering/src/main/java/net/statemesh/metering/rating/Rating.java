@@ -19,8 +19,9 @@ import net.statemesh.metering.evidence.Interval;
 import net.statemesh.metering.evidence.Observation;
 
 /**
- * Rates a billing period. A second is charged once, and only if the master observed it and the node claimed it. Egress is the smaller of
- * the routers' and the node's counts. The result does not depend on the order of the evidence, or on duplicates.
+ * Rates a billing period. A second is charged once, and only if the master observed it and the node claimed it. Egress
+ * is the smaller of the routers' and the node's counts. Region and internet bytes are the node's counts, and are free.
+ * The result does not depend on the order of the evidence, or on duplicates.
  */
 public final class Rating {
     /** What a node has claimed for one subject. Bytes are removed as they are charged. */
@@ -45,7 +46,10 @@ public final class Rating {
         this.to = to;
     }
 
-    /** Rates the epoch seconds from {@code from} up to {@code to}. The evidence must have passed {@link Evidence#verify}. */
+    /**
+     * Rates the epoch seconds from {@code from} up to {@code to}. The evidence must have passed
+     * {@link Evidence#verify}.
+     */
     public static List<ChargeLine> rate(long from, long to, int feeBasisPoints, Iterable<Evidence> evidence) {
         return rate(from, to, feeBasisPoints, Rounding.of(from, to), evidence);
     }
@@ -127,7 +131,10 @@ public final class Rating {
         return bytes;
     }
 
-    /** Bytes are spread evenly over their interval, and its first seconds take the remainder, so the parts always add up. */
+    /**
+     * Bytes are spread evenly over their interval, and its first seconds take the remainder, so the parts always add
+     * up.
+     */
     private static long until(long time, Interval interval, long bytes) {
         long length = interval.to() - interval.from();
         long elapsed = Math.clamp(time - interval.from(), 0, length);

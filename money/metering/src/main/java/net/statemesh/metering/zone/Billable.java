@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * A running pod or an in-sync volume replica, before it is priced.
  *
  * @param pod the pod's name; empty for a volume replica
- * @param deadline the end of a terminating pod's grace period, after which a node earns nothing by keeping it
+ * @param deadline when charging stops: the end of a terminating pod's grace period, or {@code created} if it fails
+ *     its probes
  * @param requested the part of {@code size} that is reserved on the node
  */
 public record Billable(

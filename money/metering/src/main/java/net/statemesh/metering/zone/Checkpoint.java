@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state from which the next leading master continues.
  *
- * @param offers by node name; it omits nodes that have never offered less than the cap
- * @param replicas those that pay less than the cap
+ * @param offers by node name; it omits nodes that have never made an offer
+ * @param replicas those whose prices differ from the cap
  */
 record Checkpoint(
         long observedUntil, PriceHistory cap, Map<String, PriceHistory> offers, List<ReplicaPrices.Replica> replicas) {
@@ -56,8 +56,8 @@ record Checkpoint(
     }
 
     /**
-     * Returns the second from which new pods pay for their limits, or {@code unset} if an earlier version wrote the
-     * checkpoint.
+     * Returns the second from which new pods pay for their limits: 0 without a checkpoint, and {@code unset} if an
+     * earlier version wrote it.
      */
     static long limitsFrom(KubernetesClient client, long unset) {
         ConfigMap stored = stored(client);

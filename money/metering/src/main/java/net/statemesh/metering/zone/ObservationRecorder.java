@@ -17,7 +17,7 @@ import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Observation;
 
-/** Turns the master's samples into priced observations. Pure. */
+/** Turns the master's samples into priced observations. Not thread-safe. */
 public final class ObservationRecorder {
     /** Bounds memory while the queue is full. Further allocations are not charged. */
     private static final int MAX_OBSERVATIONS = 500_000;
@@ -45,7 +45,8 @@ public final class ObservationRecorder {
     }
 
     /**
-     * Observes the time since the previous sample. That includes an outage of the masters, of which only the seconds that nodes claim are charged.
+     * Observes the time since the previous sample. That includes an outage of the masters, of which only the seconds
+     * that nodes claim are charged.
      *
      * @param deployed the creation time of each application, by {@code PROJECT/NAME}
      */

@@ -57,7 +57,10 @@ final class PodProbes {
         }
     }
 
-    /** Probes the pods that are due, and returns all pods on live nodes. Those that do not respond earn nothing. */
+    /**
+     * Probes the pods that are due, and returns all pods on live nodes. A pod is not charged while it has missed its
+     * last three probes, or all so far.
+     */
     Stream<Billable> check(long now, List<ReportedPod> reported, Map<String, MeteredNode> nodes) {
         List<ReportedPod> pods = reported.stream()
                 .filter(pod -> nodeOf(pod, nodes).filter(MeteredNode::live).isPresent())

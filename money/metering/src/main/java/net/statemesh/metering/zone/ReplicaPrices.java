@@ -16,7 +16,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import net.statemesh.api.price.Prices;
 
-/** Passes the prices of a pod or volume replica whose node has failed on to the next new one of the same workload and size. Pure. */
+/**
+ * Caps the prices of a new pod or volume replica at those of one with the same workload and requests whose node has
+ * failed. Not thread-safe.
+ */
 final class ReplicaPrices {
     /** The end of a pod and the failure of its node arrive through different watches, in any order. */
     private static final long FAILURE_DELAY_SECONDS = 10;

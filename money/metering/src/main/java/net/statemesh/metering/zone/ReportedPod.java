@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * A pod that its node reports as running.
  *
  * @param address the node's claim, which is not validated
- * @param isProbed false if the owner could drop probes by exhausting a bandwidth limit, or if the pod has no address of its own
+ * @param isProbed false if the owner could drop probes by exhausting a bandwidth limit, or if the pod has no
+ *     address of its own
  */
 record ReportedPod(Billable billable, String address, boolean isProbed) {
     static List<ReportedPod> of(Pod pod) {

@@ -24,7 +24,10 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
-/** Observes the pods and volumes of all projects while this master leads a metered zone. Otherwise it watches nothing. */
+/**
+ * Observes the pods and volumes of all projects while this master leads a metered zone. A former leader keeps its
+ * watches until another master advances the checkpoint.
+ */
 public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 

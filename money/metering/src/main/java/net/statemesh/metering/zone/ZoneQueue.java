@@ -24,7 +24,10 @@ import net.statemesh.metering.evidence.Interval;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the evidence of masters and routers in ConfigMaps until it is collected. A fixed set of names bounds the queue. */
+/**
+ * Holds the evidence of masters and routers in ConfigMaps until it is collected. A fixed set of names bounds the queue,
+ * and adding throws when it is nearly full.
+ */
 public final class ZoneQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneQueue.class);
     private static final ObjectMapper JSON =
@@ -73,7 +76,7 @@ public final class ZoneQueue {
         throw new KubernetesClientException("the queue of usage evidence is full; check that the billing service runs");
     }
 
-    /** Passes each entry to {@code store}, and deletes it only after that call has returned. */
+    /** Passes each entry to {@code store}, and deletes it only afterwards. Malformed entries are discarded. */
     public void drainTo(Consumer<Evidence> store) {
         for (int page = 0; page <= SLOTS / PAGE_SIZE; page++) {
             List<ConfigMap> entries = client.configMaps()
@@ -106,7 +109,9 @@ public final class ZoneQueue {
         return Checkpoint.read(client).map(Checkpoint::observedUntil).orElse(0L);
     }
 
-    /** Pods that were created before this epoch second pay for their requests, as all do until the master is upgraded. */
+    /**
+     * Pods that were created before this epoch second pay for their requests, as all do until the master is upgraded.
+     */
     public long limitsFrom() {
         return Checkpoint.limitsFrom(client, Long.MAX_VALUE);
     }
