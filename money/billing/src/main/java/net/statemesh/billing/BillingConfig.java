@@ -11,7 +11,7 @@ import net.statemesh.postgres.DatabaseUrl;
  * What the billing service needs.
  *
  * @param home the folder with the ledger's dump and the newest leaves
- * @param sponsorsProjects whether the zone's wallet pays for projects without a wallet
+ * @param sponsorsProjects whether the zone's wallet pays for projects without a wallet, except self-service ones
  * @param allowsPrivateWebhooks whether webhooks may use plain HTTP and private addresses
  */
 public record BillingConfig(

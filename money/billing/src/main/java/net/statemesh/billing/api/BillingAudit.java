@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds the changes of a project's account to its audit trail. The API server's audit log cannot have them, because they are in the ledger. */
+/**
+ * Adds the changes of a project's account to its audit trail. The API server's audit log cannot have them, because they
+ * are in the ledger.
+ */
 final class BillingAudit {
     private static final int MAX_ATTEMPTS = 3;
     private static final String NAME = AuditHistories.name(AuditHistories.BILLING);
@@ -61,7 +64,7 @@ final class BillingAudit {
         }
     }
 
-    /** Returns who has linked a wallet, if that is the last change of the project's wallet. */
+    /** Returns who linked this wallet, or empty unless that was the last recorded wallet change. */
     Optional<String> linker(String project, String wallet) {
         return Stream.ofNullable(stored(project))
                 .flatMap(history -> history.getSpec().entries().reversed().stream())

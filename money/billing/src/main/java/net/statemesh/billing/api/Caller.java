@@ -15,7 +15,10 @@ import net.statemesh.api.access.UserNames;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 
-/** An authenticated user. The API server decides each time, so a revocation applies at once. */
+/**
+ * An authenticated user. The API server reviews tokens and permissions on every request. Client certificates are
+ * checked only locally.
+ */
 record Caller(KubernetesClient client, String name, List<String> groups) {
     private static final String ASK_OWNER = "ask an owner of the project";
     private static final String USER_ACCOUNT = "system:serviceaccount:" + UserNames.NAMESPACE + ":";

@@ -8,7 +8,10 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.payments.evm.Rpc;
 
-/** Forwards the JSON-RPC requests of the wallet commands to the zone's own chain, which customers outside the mesh cannot reach. */
+/**
+ * Forwards the JSON-RPC requests of any authenticated user to the zone's own chain, which customers outside the mesh
+ * cannot reach.
+ */
 record ChainProxy(Rpc chain) {
     private static final List<String> METHODS = List.of(
             "eth_call",

@@ -45,7 +45,7 @@ public final class MemberLinks {
     }
 
     /**
-     * Earlier releases recorded who made a link only in the audit trail. The link of a member who has left already
+     * Earlier releases recorded who made a link only in the audit trail. If that member has already left, the link
      * stays, so that an upgrade pauses nothing.
      */
     private void attribute(BilledProject project) {

@@ -31,7 +31,10 @@ import net.statemesh.client.SignedText;
 import net.statemesh.evm.type.Address;
 import net.statemesh.postgres.Sql;
 
-/** Shows balances, and changes how a project pays. The caller is authorized already. */
+/**
+ * Shows balances, and changes how a project pays. {@link Routes} authorizes access to projects. The summaries of the
+ * zone and of wallets are public.
+ */
 public record ProjectAccounts(
         String zoneName, Ledger ledger, ZoneWallet zoneWallet, ZoneView zone, Webhooks webhooks, InstantSource clock) {
     private static final int MAX_DELETED_PROJECTS = 100;
@@ -112,7 +115,7 @@ public record ProjectAccounts(
     ObjectNode summary(BilledProject project) {
         String payer = zoneWallet.payerOf(project);
         Book book = ledger.read(sql -> new Postings(sql).ofWallets(List.of(payer, zoneWallet.address())));
-        // The sum for a sponsored project would read most projects of the zone.
+        // A sponsored project shows only its own cost, because the sum would read most projects.
         long walletHourly =
                 zoneWallet.sponsors(project) ? project.hourlyMicros() : ledger.read(sql -> hourlyMicros(sql, payer));
         return Request.JSON

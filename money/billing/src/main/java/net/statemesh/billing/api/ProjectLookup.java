@@ -13,9 +13,9 @@ import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Projects;
 
 /**
- * Finds the project that a request means. The members of a project read it while it exists. Afterwards only its last
- * primary owner and administrators do, because the permissions for its name may then belong to a new project. A user
- * who was added after the project's end may be another person than its owner.
+ * Finds the project that a request means, and authorizes the caller. Members can read a project while it exists.
+ * Afterwards only its last primary owner and administrators can, because the permissions for its name may then belong
+ * to a new project. A later user with the owner's name does not count as the owner.
  */
 record ProjectLookup(Ledger ledger, ZoneView zone, InstantSource clock) {
     /** @param deleted the deleted projects of the same name that the caller may read, newest first */

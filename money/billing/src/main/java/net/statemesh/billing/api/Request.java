@@ -31,7 +31,6 @@ record Request(
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
             .build();
 
-    /** Returns a field of the body, which may be missing. */
     JsonNode field(String name) {
         try {
             return JSON.readTree(body).path(name);
@@ -44,7 +43,6 @@ record Request(
         }
     }
 
-    /** Returns a field of the body, which must be present and a string. */
     String text(String field) {
         JsonNode value = field(field);
         if (!value.isTextual()) {

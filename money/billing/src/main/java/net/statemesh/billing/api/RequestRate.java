@@ -3,7 +3,7 @@ package net.statemesh.billing.api;
 
 import java.util.concurrent.TimeUnit;
 
-/** A token bucket. Pure. */
+/** A thread-safe token bucket. */
 final class RequestRate {
     private final long intervalNanos;
     private final long burstNanos;
@@ -17,7 +17,6 @@ final class RequestRate {
         fullAtNanos = nowNanos;
     }
 
-    /** Counts a request, or returns false if it exceeds the rate. */
     synchronized boolean take(long nowNanos) {
         long owedNanos = Math.max(0, fullAtNanos - nowNanos) + intervalNanos;
         if (owedNanos > burstNanos) {

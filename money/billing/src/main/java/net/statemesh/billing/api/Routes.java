@@ -16,7 +16,10 @@ import net.statemesh.billing.escrow.Accounting;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.payments.settle.Settlement.Response;
 
-/** Maps paths to their handlers. Anonymous callers have limits of their own, so that they can starve neither owners nor the accounting. */
+/**
+ * Maps paths to their handlers. Only {@code /v1/projects} and {@code /v1/chain} need a login. The other paths have
+ * limits of their own, so that they can starve neither owners nor the accounting.
+ */
 public final class Routes {
     private static final Pattern PROJECT = Pattern.compile("/v1/projects/([a-z0-9][a-z0-9-]{0,62})(/[a-z]+|)");
     private static final String WALLETS = "/v1/wallets/";

@@ -72,7 +72,10 @@ record Statements(Ledger ledger) {
         });
     }
 
-    /** Returns what each wallet that has paid for the project had paid in total, for all projects, at the end of a period. */
+    /**
+     * Returns what each wallet that has paid for the project had paid in total, for all projects, at the end of a
+     * period.
+     */
     JsonNode spent(BilledProject project, long until) {
         return Request.JSON.valueToTree(
                 Map.of("wallets", ledger.read(sql -> sql.list("""

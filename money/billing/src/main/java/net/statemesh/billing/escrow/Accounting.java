@@ -28,7 +28,10 @@ import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.settle.Settlement;
 import org.jspecify.annotations.Nullable;
 
-/** Closes periods and settles them. A period waits for the chain, so that it is charged against all deposits and is known not to be settled yet. */
+/**
+ * Closes periods and settles them. A period closes only after the ledger has caught up with the chain, so that it sees
+ * all finalized deposits and no posted root covers it yet.
+ */
 public final class Accounting implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration CHAIN_SILENCE = Duration.ofSeconds(30);

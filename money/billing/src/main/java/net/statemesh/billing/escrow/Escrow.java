@@ -18,7 +18,8 @@ import net.statemesh.payments.evm.Chain;
 /**
  * Where a zone's deposits are.
  *
- * @param configured empty on a development chain, where {@code zoneKey} deploys the contracts and makes the first deposit
+ * @param configured empty on a development chain, where {@code zoneKey} deploys the contracts and makes the first
+ *     deposit
  * @param zoneKey the key of the zone's wallet
  */
 public record Escrow(String rpcUrl, String zone, Optional<Pot> configured, SigningKey zoneKey, SigningKey settlerKey) {
@@ -33,7 +34,10 @@ public record Escrow(String rpcUrl, String zone, Optional<Pot> configured, Signi
         }));
     }
 
-    /** Returns the owners of the nodes' Time Towers, so that a key that is stolen from a node cannot take its earnings. */
+    /**
+     * Returns the owner of each node key's Time Tower, if it has one, so that a stolen node key cannot take the
+     * earnings.
+     */
     Map<String, String> operatorsOf(Set<String> nodeKeys) {
         if (!Chain.at(rpcUrl).hasCode(SystemContracts.TIME_TOWERS.address())) {
             return Map.of();

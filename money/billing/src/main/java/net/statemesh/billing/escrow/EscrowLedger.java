@@ -35,7 +35,10 @@ public final class EscrowLedger implements SettlementLedger {
         this.clock = clock;
     }
 
-    /** Ties the ledger to an escrow. Another one is accepted only if the money of the previous one is gone, and then all balances start at zero. */
+    /**
+     * Ties the ledger to an escrow. A different one is refused while the ledger has balances, except on a development
+     * chain, where they are voided.
+     */
     void bind(String escrow, boolean isDevelopmentChain) {
         ledger.write(sql -> {
             Ledger.Position position = Ledger.Position.in(sql);

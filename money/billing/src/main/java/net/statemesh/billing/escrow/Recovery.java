@@ -16,7 +16,9 @@ import net.statemesh.postgres.Sql;
 
 /** Moves a restored ledger forward to the last root on the chain. The periods up to that root are never rated again. */
 record Recovery(Ledger ledger, LeavesFolder copies) {
-    /** Does nothing if the ledger has closed the root's period. All deposits before the root must be in the ledger. */
+    /**
+     * Does nothing if the root's period or the escrow is closed. All deposits before the root must be in the ledger.
+     */
     void catchUpWith(PostedRoot root) {
         ledger.write(sql -> {
             if (sql.number("select greatest(final_until, (select max(ends) from period)) from ledger")

@@ -17,7 +17,7 @@ import net.statemesh.billing.ledger.Holds;
  * @param fundsMicros its credit and hold, plus the available balance of its wallet
  * @param walletHourlyMicros the cost of all projects that share this wallet
  * @param resumeMicros what the workloads of a paused project need to start again
- * @param wasPausedRecently whether it has had its grace period already
+ * @param wasPausedRecently whether a pause began within the last day
  */
 record Funding(
         BilledProject project,
@@ -67,7 +67,10 @@ record Funding(
         return hours < WEEK_HOURS ? FundingState.WEEK_LEFT : FundingState.FUNDED;
     }
 
-    /** Returns what to tell the owner about a new state. A warning that has become less urgent is not repeated. */
+    /**
+     * Returns what to tell the owner about a new state. An improvement is announced only after a pause or a pending
+     * one.
+     */
     Optional<String> announcement(FundingState next) {
         if (next == project.state()
                 || (next.compareTo(project.state()) < 0 && project.state().compareTo(FundingState.PAUSE_PENDING) < 0)) {
@@ -85,8 +88,8 @@ record Funding(
     }
 
     /**
-     * Anyone can create self-service projects again and again, and an owner can end a pause by replacing a workload.
-     * Neither brings a grace period that the project cannot pay for.
+     * A self-service or recently paused project gets a grace period only if it can pay for it. Otherwise, creating
+     * projects or replacing workloads would give free time again and again.
      */
     private boolean getsGrace() {
         long cost = hourlyMicros * grace().toSeconds() / Duration.ofHours(1).toSeconds();

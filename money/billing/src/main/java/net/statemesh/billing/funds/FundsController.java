@@ -21,7 +21,7 @@ import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.postgres.Sql;
 
-/** Keeps the holds of all projects up to date, and pauses or resumes them. One thread calls it. */
+/** Raises the holds of all projects, but never lowers them, and pauses or resumes projects. One thread calls it. */
 public final class FundsController {
     /** For this long after a pause, a project gets only the grace period that it can pay for. */
     private static final Duration RECENT_PAUSE = Duration.ofDays(1);

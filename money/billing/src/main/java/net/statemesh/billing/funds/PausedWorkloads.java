@@ -13,8 +13,8 @@ import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
 
 /**
- * What the workloads of a paused project cost per hour when their pods were deleted. The project must afford them
- * again, or it would be resumed and paused in turns. Pure.
+ * The hourly cost of a project's workloads when it was paused. The project must afford them to resume, or it would be
+ * paused again at once. Pure.
  */
 record PausedWorkloads(List<Cost> costs) {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -28,7 +28,10 @@ import net.statemesh.billing.ledger.FundingState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pauses a project with a quota of zero pods. That stops every kind of workload, and changes none of the owner's objects. */
+/**
+ * Pauses a project by deleting its pods, under a quota that refuses new pods and storage. That stops every kind of
+ * workload without changing its spec.
+ */
 record Pauses(ZoneView zone) {
     private static final String ACTOR = "billing";
 
@@ -37,7 +40,10 @@ record Pauses(ZoneView zone) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pauses.class);
 
-    /** A failure does not hold up other projects, and the next call completes the work. */
+    /**
+     * A failure does not hold up other projects. The next call completes the work, but does not repeat the
+     * announcement.
+     */
     void apply(BilledProject project, FundingState state, Optional<String> announcement, Instant now) {
         String name = project.name();
         announcement.ifPresent(message -> {

@@ -29,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the webhooks of projects, at least once and in order. A URL may hold a secret, so it is never logged or returned.
+ * Calls each project's webhook, oldest call first. A call can arrive twice, and is given up after a day. A URL may hold
+ * a secret, so it is never logged or shown.
  *
  * @param allowsPrivate whether plain HTTP and private addresses are allowed, as in a local zone
  */
@@ -43,7 +44,10 @@ public record Webhooks(Ledger ledger, String zone, boolean allowsPrivate) {
 
     private record Call(String id, String project, String url, String body) {}
 
-    /** Throws unless the zone may call this URL. A name that later resolves to a private server fails the certificate check there. */
+    /**
+     * Throws unless the zone may call this URL. Each call checks again. A name that then switches to a private server
+     * fails TLS verification there.
+     */
     public URI check(String url) {
         try {
             URI uri = new URI(url);
@@ -93,7 +97,6 @@ public record Webhooks(Ledger ledger, String zone, boolean allowsPrivate) {
         }
     }
 
-    /** Makes the oldest pending call of each project. */
     public void deliver(Instant now) {
         List<Call> due = ledger.read(sql -> sql.list(
                 """

@@ -36,7 +36,7 @@ import net.statemesh.billing.ledger.Projects;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.zone.ZoneQueue;
 
-/** Watches the objects that billing needs. */
+/** Watches the objects that billing needs. Any thread may read its caches, which can lag. */
 public final class ZoneView implements AutoCloseable {
     private final Parts parts = new Parts();
     private final KubernetesClient client;
@@ -97,7 +97,10 @@ public final class ZoneView implements AutoCloseable {
                 .map(ZoneView::identity);
     }
 
-    /** The primary owner does not count. A denial is confirmed with the API server, because the cache may lack a new member. */
+    /**
+     * The primary owner does not count. A denial is confirmed with the API server, because the cache may lack a new
+     * member.
+     */
     public boolean hasMember(String project, String user) {
         Predicate<RoleBinding> isOfUser =
                 binding -> user.equals(binding.getMetadata().getLabels().get(ProjectRole.MEMBER_LABEL));
@@ -128,7 +131,9 @@ public final class ZoneView implements AutoCloseable {
         return new ZoneQueue(client).limitsFrom();
     }
 
-    /** Counts only pods and volume replicas that have a node, so that a request that can never be met pauses nothing. */
+    /**
+     * Counts only pods and volume replicas that have a node, so that a request that can never be met pauses nothing.
+     */
     Reservation reservedBy(String project, long limitsFrom) {
         return placedPods(project)
                 .map(pod -> createdAt(pod) < limitsFrom ? Reservation.requestedBy(pod) : Reservation.of(pod))

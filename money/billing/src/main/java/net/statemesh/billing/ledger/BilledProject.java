@@ -27,7 +27,6 @@ public record BilledProject(
         FundingState state,
         long requiredMicros,
         boolean selfService) {
-    /** A project that an administrator has created. */
     public BilledProject(
             String uid,
             String name,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import net.statemesh.billing.ledger.Account.Kind;
 
-/** Balances in micro-dollars, and the transfers since they were read. Pure. */
+/** Balances in micro-dollars, and the transfers since they were read. Nothing is stored until {@link Postings#post}. */
 public final class Book {
     private final Map<Account, Long> balances = new LinkedHashMap<>();
     private final Map<String, List<Account>> byProject = new HashMap<>();
@@ -25,7 +25,7 @@ public final class Book {
         return List.copyOf(balances.keySet());
     }
 
-    /** A project has several holds for one period after it changes its wallet. */
+    /** After a change of wallet, a project has several holds until the period closes. */
     public List<Account> accounts(Kind kind, String project) {
         return byProject.getOrDefault(project, List.of()).stream()
                 .filter(account -> account.kind() == kind)

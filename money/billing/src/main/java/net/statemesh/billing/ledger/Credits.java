@@ -14,7 +14,7 @@ public record Credits(Sql sql, ZoneWallet zone) {
         return new Postings(sql).reasonOf("credit/" + id).isPresent();
     }
 
-    /** Does nothing if the same credit was granted under this ID before. */
+    /** Does nothing if this ID already names the same credit, and throws if it names another. */
     public void grant(String id, BilledProject project, long micros, String reason) {
         Postings postings = new Postings(sql);
         String description = Amounts.format(micros) + " for " + project.name() + ": " + reason;

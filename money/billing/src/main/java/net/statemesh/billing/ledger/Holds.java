@@ -5,8 +5,8 @@ import java.time.Duration;
 import net.statemesh.billing.ledger.Account.Kind;
 
 /**
- * Reserves money for the open period and the next one. Within a period a hold only grows, because a workload that has ended is still to be
- * charged. Pure.
+ * Reserves money for the open period and the next one. Within a period a hold only grows, because a workload that has
+ * ended is still to be charged. Pure.
  */
 public record Holds(Book book, ZoneWallet zone) {
     private static final int PERIODS = 2;

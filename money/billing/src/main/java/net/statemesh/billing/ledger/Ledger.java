@@ -68,7 +68,9 @@ public final class Ledger {
         this.database = database;
     }
 
-    /** Migrates the database. An empty one starts from the dump if that exists, and otherwise bills from {@code now} on. */
+    /**
+     * Migrates the database. An empty one starts from the dump if that exists, and otherwise bills from {@code now} on.
+     */
     public static Ledger open(Database database, String zone, Path dump, Instant now) {
         database.requireDurable();
         SCHEMA.open(database, dump);

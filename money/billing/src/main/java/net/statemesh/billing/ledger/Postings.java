@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.postgres.Sql;
 
-/** Reads balances and writes postings in one transaction. */
+/**
+ * Reads balances and writes postings in the caller's transaction. Posting needs {@link Ledger#write} or
+ * {@link Ledger#change}.
+ */
 public record Postings(Sql sql) {
     public Book all() {
         return read("");
@@ -16,7 +19,6 @@ public record Postings(Sql sql) {
         return read("and wallet = any(?)", Sql.texts(wallets, wallet -> wallet));
     }
 
-    /** Returns empty if no posting has this ID. */
     public Optional<String> reasonOf(String id) {
         return sql.first("select reason from posting where id = ?", row -> row.getString(1), id);
     }

@@ -44,7 +44,10 @@ public record Projects(Sql sql) {
         return select("where name = ? order by created desc, uid desc", month(now), name);
     }
 
-    /** Returns the existing projects that are linked to one of these wallets. The empty string selects those without one. */
+    /**
+     * Returns the existing projects that are linked to one of these wallets. The empty string selects those without
+     * one.
+     */
     public List<BilledProject> linkedTo(List<String> wallets, Instant now) {
         return select(
                 "where deleted = 0 and wallet = any(?) order by name",
@@ -69,7 +72,7 @@ public record Projects(Sql sql) {
                         project.uid()));
     }
 
-    /** Returns the member who has linked the wallet, or the empty string. */
+    /** Returns the member on whom the wallet's link depends, or the empty string. */
     public String linkedBy(String uid) {
         return text("linked_by", uid);
     }
@@ -88,8 +91,8 @@ public record Projects(Sql sql) {
     }
 
     /**
-     * Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. A self-service project begins paused, so that
-     * it needs funds even while the chain is down and no state gets worse.
+     * Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. A self-service
+     * project begins paused, because no project can become paused while the chain is down.
      */
     public void register(List<Identity> projects) {
         Object selfService =
@@ -163,7 +166,10 @@ public record Projects(Sql sql) {
         sql.update("update project set monthly_limit = ? where uid = ?", micros.orElse(NO_LIMIT), uid);
     }
 
-    /** Changes the limit. A lower one does not cap the periods that have begun, so that an owner cannot avoid paying for past usage. */
+    /**
+     * Changes the limit. A lower one does not cap the periods that have begun, so that an owner cannot avoid paying for
+     * past usage.
+     */
     public void limit(String uid, OptionalLong micros, Instant now) {
         sql.update(
                 "update project set previous_limit = " + LIMIT_IN_FORCE

@@ -36,9 +36,11 @@ final class Allocation {
     }
 
     /**
-     * What exceeds a project's funds or monthly limit never becomes a debt: its operators share the shortfall in proportion to their charges.
+     * What exceeds a project's funds or monthly limit never becomes a debt: its operators share the shortfall in
+     * proportion to their charges.
      *
-     * @param unpaidMicros what the project has not paid of its earlier charges for this period, which is not refunded
+     * @param unpaidMicros what the project has not paid of its earlier charges for this period, which is not
+     *     refunded
      */
     void charge(BilledProject project, long limitMicros, long unpaidMicros, List<ChargeLine> lines) {
         long due = lines.stream().mapToLong(ChargeLine::chargeMicros).reduce(0, Math::addExact);

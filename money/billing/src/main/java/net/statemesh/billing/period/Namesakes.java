@@ -16,8 +16,9 @@ import net.statemesh.metering.rating.Disclosure;
 import net.statemesh.postgres.Sql;
 
 /**
- * Assigns the usage of one period to projects. Usage records have only the name of a project, so an observation
- * belongs to the newest project that had this name when it began.
+ * Assigns the usage of one period to projects. Usage records have only the name of a project, so an observation belongs
+ * to the newest project that had this name when it began. In periods closed before schema version 4, the end of the
+ * period decides instead.
  */
 public final class Namesakes {
     private final BillingPeriod period;

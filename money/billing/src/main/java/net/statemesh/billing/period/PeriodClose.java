@@ -21,15 +21,19 @@ import net.statemesh.metering.rating.ChargeLine;
 import net.statemesh.postgres.Sql;
 
 /**
- * Closes a period in one transaction: its charges, the adjustments of earlier periods, the next holds, and the withdrawals. Nothing else changes
- * the totals that are settled on the chain, so each root corresponds to the end of one period.
+ * Closes a period in one transaction: its charges, the adjustments of earlier periods, the next holds, and the
+ * withdrawals. Only a recovery or the end of an escrow also changes the totals that are settled on the chain, so each
+ * root corresponds to the end of one period.
  *
  * @param operators returns the wallets of those node keys that have a registered operator
  */
 public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, Map<String, String>> operators) {
     private static final Duration ADJUSTABLE = Duration.ofHours(24);
 
-    /** Returns false if the next period ends after {@code completeUntil}, the time up to which the evidence has been collected. */
+    /**
+     * Returns false if the next period ends after {@code completeUntil}, the time up to which the evidence has been
+     * collected.
+     */
     public boolean closeNext(long completeUntil, PriceList terms) {
         return ledger.change(sql -> {
             Ledger.Position position = Ledger.Position.in(sql);
@@ -102,7 +106,7 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         charges.store(allocation.finish(), booked);
     }
 
-    /** A node whose tower has left is paid to its last known operator. */
+    /** A node without a tower pays its last known operator, or else its own key. */
     private Map<String, String> payees(Sql sql, List<ChargeLine> lines) {
         Set<Map.Entry<String, String>> current = operators
                 .apply(lines.stream()

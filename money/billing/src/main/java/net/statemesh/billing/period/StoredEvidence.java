@@ -8,7 +8,7 @@ import net.statemesh.metering.collect.EvidenceStore;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.postgres.Sql;
 
-/** The usage records in the ledger. A record for a closed period marks that period for an adjustment. */
+/** The usage records in the ledger. A record for a closed period that is not final yet marks it for an adjustment. */
 public record StoredEvidence(Ledger ledger) implements EvidenceStore {
     /** How long a bill can be verified. */
     public static final Duration RETENTION = Duration.ofDays(90);
@@ -40,7 +40,6 @@ public record StoredEvidence(Ledger ledger) implements EvidenceStore {
         return ledger.read(sql -> sql.number("select max(sequence) from evidence where source = ?", source));
     }
 
-    /** Returns the records from which a period is rated. */
     public static List<Evidence> of(Sql sql, BillingPeriod period) {
         return sql.list(
                 "select source, sequence, starts, ends, payload, signature from evidence where ends > ? and starts < ? and arrival <= ?",

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Closes billing periods: {@code PeriodClose} rates the stored evidence, and {@code Allocation} decides who pays whom. */
+/**
+ * Closes billing periods: {@code PeriodClose} rates the stored evidence, and {@code Allocation} decides who pays whom.
+ */
 @NullMarked
 package net.statemesh.billing.period;
 
