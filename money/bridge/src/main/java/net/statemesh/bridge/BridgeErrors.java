@@ -15,10 +15,10 @@ public final class BridgeErrors {
     /** A transfer was sent, but is not complete yet. */
     public static final ErrorCode WAITING = new ErrorCode("SM-BRIDGE-003", ErrorKind.TIMEOUT);
 
-    /** An attester does not sign. */
+    /** An attester or a watcher cannot do its work. */
     public static final ErrorCode STOPPED = new ErrorCode("SM-BRIDGE-004", ErrorKind.PLATFORM);
 
-    /** The supplies on the two chains do not match. */
+    /** The supplies do not match, or a transfer was forged. */
     public static final ErrorCode MISMATCH = new ErrorCode("SM-BRIDGE-005", ErrorKind.PLATFORM);
 
     /** Too few attesters have approved a decision. */

@@ -23,7 +23,10 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Chain;
 
-/** Signs the transfers of one direction that all of its sources report as finalized. It never works with fewer sources. */
+/**
+ * Signs the transfers of one direction that all of its sources report as finalized. A failing source blocks new
+ * transfers. Conflicting reports halt all signing, even across restarts. One thread calls {@link #catchUp}.
+ */
 public final class Attester {
     /** Progress without a transfer is saved only this often. */
     private static final long CHECKPOINT_BLOCKS = 1_000;

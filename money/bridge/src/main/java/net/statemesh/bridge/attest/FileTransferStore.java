@@ -20,7 +20,10 @@ import net.statemesh.machine.AtomicFile;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Json;
 
-/** Stores transfers as records of a fixed size. They count only once the progress file, which is replaced atomically, includes them. */
+/**
+ * Stores transfers as records of a fixed size. They count only once the progress file, which is replaced atomically,
+ * includes them.
+ */
 public final class FileTransferStore implements TransferStore, AutoCloseable {
     private static final int VERSION = 1;
     private static final int CHECKED_BYTES = Address.BYTES + Long.BYTES + Word.BYTES;

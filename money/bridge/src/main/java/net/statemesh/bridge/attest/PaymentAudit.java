@@ -7,7 +7,10 @@ import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.Gateway;
 import net.statemesh.payments.evm.Chain;
 
-/** Checks that the source has sent each transfer that the target pays or delays. Totals do not show a redirected or a delayed forgery. */
+/**
+ * Checks that the source has sent each transfer that the target pays or delays. Totals do not show a redirected or a
+ * delayed forgery.
+ */
 final class PaymentAudit {
     /** A provider's log index can lag behind its blocks, so the newest blocks are read again. */
     private static final long REREAD_BLOCKS = 32;

@@ -6,7 +6,9 @@ import java.util.Optional;
 import net.statemesh.bridge.route.Transfer;
 import net.statemesh.evm.type.Word;
 
-/** What an attester has verified in one direction. Writes are atomic and durable. */
+/**
+ * What an attester has verified in one direction. Implementations are thread-safe, and writes are atomic and durable.
+ */
 public interface TransferStore {
     /**
      * How far the attester has come.

@@ -18,7 +18,10 @@ import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 
-/** Pauses both ends if one accepts more or other transfers than the other has sent, or if a token's balances do not back an end. */
+/**
+ * Pauses both ends if one accepts more or other transfers than the other has sent, or if a token's balances do not back
+ * an end. One thread calls it.
+ */
 public final class Watcher {
     /** How far the clock of one chain may be ahead of the other's. */
     private static final long CLOCK_SKEW_SECONDS = 15;
@@ -30,7 +33,6 @@ public final class Watcher {
     private final Map<Direction, Suspicion> suspicions = new HashMap<>();
     private final List<Supplier<Optional<String>>> checks;
 
-    /** The numbers are the most blocks that one request for logs may cover on each chain. */
     public Watcher(Bridge bridge, SigningKey guardian, long homeLogBlocks, long foreignLogBlocks) {
         this.bridge = bridge;
         this.guardian = guardian;

@@ -18,7 +18,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Call;
 
-/** Works out what a transfer is waiting for. The relayer and the CLI use the same result. */
+/** Works out what a transfer is waiting for. It sends nothing. */
 public record Delivery(Bridge bridge, Attesters attesters) {
     /** The stages of a transfer, in their usual order. */
     public enum Stage {
@@ -36,7 +36,8 @@ public record Delivery(Bridge bridge, Attesters attesters) {
     /**
      * A stage with its explanation.
      *
-     * @param call what anyone can send to the target chain when the transfer is ready
+     * @param call what anyone can send to the target chain when the stage is {@code READY}. For a large transfer,
+     *     the first call only starts the delay.
      */
     public record State(Stage stage, String reason, Optional<Call> call) {
         State(Stage stage, String reason) {
@@ -60,7 +61,7 @@ public record Delivery(Bridge bridge, Attesters attesters) {
         return inspectFinal(id);
     }
 
-    /** The same for a transfer that is known to be final and unpaid. */
+    /** Inspects a transfer that is known to be final and unpaid. */
     State inspectFinal(TransferId id) {
         Gateway target = bridge.target(id.direction());
         Gateway.Status status = target.status();

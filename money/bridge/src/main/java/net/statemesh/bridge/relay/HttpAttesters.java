@@ -26,7 +26,10 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Json;
 
-/** The attesters' HTTP API. Requests run in parallel with limits on time and size, so a slow or hostile attester cannot hold up a quorum. */
+/**
+ * The attesters' HTTP API. Requests run in parallel with limits on time and size, so a slow or hostile attester cannot
+ * hold up a quorum.
+ */
 public final class HttpAttesters implements Attesters, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long POLL_MILLIS = 500;
@@ -62,7 +65,10 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
         }
     }
 
-    /** Asks again while another attester's first request is open, so that a silent attester delays no signature until the timeout. */
+    /**
+     * Asks again while another attester's first request is open, so that a silent attester delays no signature until
+     * the timeout.
+     */
     private Optional<Attestation> poll(
             Policy.Member member, TransferId id, CountDownLatch unanswered, AtomicBoolean wanted) {
         Optional<Attestation> response = attestation(member, id);
@@ -90,7 +96,9 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
                 .orElse(List.of("It does not respond."));
     }
 
-    /** Asks an attester to pay the gas of a signed withdrawal, and returns the transaction that it claims to have sent. */
+    /**
+     * Asks an attester to pay the gas of a signed withdrawal, and returns the transaction that it claims to have sent.
+     */
     public Optional<Word> sponsor(Policy.Member member, Call withdrawal) {
         return request(
                 member,

@@ -13,7 +13,10 @@ import net.statemesh.payments.evm.Transactor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Completes the transfers of one direction. It reads what is unpaid from the target chain, so it recovers from crashes and reorganizations. */
+/**
+ * Completes the transfers of one direction, on one thread. It reads what is unpaid from the target chain, so it
+ * recovers from crashes and reorganizations.
+ */
 public final class Relayer {
     private static final Logger LOG = LoggerFactory.getLogger(Relayer.class);
     private static final long RETRY_SECONDS = 15;

@@ -132,12 +132,10 @@ public record Gateway(Route.End end, Contract contract) {
                 .toList();
     }
 
-    /** Whether this end has sent what the other end has accepted. */
     public boolean hasSent(Accepted accepted) {
         return contract.view("hasSent", accepted.message()).asBoolean();
     }
 
-    /** The transfers of this gateway among any logs. */
     public List<Transfer> transfersIn(JsonNode logs) {
         return logs.valueStream()
                 .filter(log -> log.path("address")

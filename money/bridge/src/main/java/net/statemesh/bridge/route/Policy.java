@@ -7,7 +7,10 @@ import net.statemesh.contracts.Abi;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
-/** The committee and limits of a route. The contracts enforce the same rules, and this class explains them before gas is spent. */
+/**
+ * The committee and limits of a route. The contracts enforce the same rules, and this class explains them before gas is
+ * spent.
+ */
 public record Policy(List<Member> attesters, int threshold, List<Address> guardians, Limits limits) {
     static final String TYPE = "(address[],bytes32[],uint8,address[],(uint64,uint64,uint64,uint32,uint64,uint64))";
     private static final int MAX_MEMBERS = 32;

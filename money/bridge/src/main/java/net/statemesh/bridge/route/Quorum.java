@@ -10,7 +10,10 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Collects signatures of one digest. It ignores those that the contract would reject, so one signer cannot spoil the rest. */
+/**
+ * Collects signatures of one digest. It ignores those that the contract would reject, so one signer cannot spoil the
+ * rest.
+ */
 public final class Quorum {
     private static final int SIGNATURE_BYTES = 65;
     private static final int FIRST_RECOVERY_ID = 27;
@@ -45,7 +48,7 @@ public final class Quorum {
         return bySigner.size();
     }
 
-    /** That many signatures in the contract's form. */
+    /** Concatenates that many signatures, ordered by signer. The caller checks {@link #size} first. */
     public Bytes packed(int threshold) {
         ByteBuffer all = ByteBuffer.allocate(threshold * SIGNATURE_BYTES);
         bySigner.values().stream().limit(threshold).forEach(signature -> all.put(signature.shared()));

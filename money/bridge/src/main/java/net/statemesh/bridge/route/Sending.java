@@ -14,7 +14,6 @@ import net.statemesh.payments.evm.Transactor;
 public record Sending(Bridge bridge, SigningKey sender) {
     private static final Duration VALIDITY = Duration.ofMinutes(10);
 
-    /** Locks tokens in the vault, and returns the receipt. */
     public JsonNode deposit(Address recipient, long micros, Word zone) {
         List<Call> calls = new TransferCalls(bridge, sender.address()).deposit(recipient, micros, zone);
         Transactor account = Transactor.shared(bridge.foreign(), sender);

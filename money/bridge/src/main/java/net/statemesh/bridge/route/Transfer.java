@@ -12,7 +12,7 @@ import net.statemesh.evm.type.Word;
 /**
  * What attesters sign.
  *
- * @param zone the pot that receives a deposit, or zero for the recipient's wallet
+ * @param zone the pot that receives a deposit. If it is zero, unknown or closed, the recipient's wallet does.
  */
 public record Transfer(long id, Address recipient, long amountMicros, Word zone) {
     static Transfer ofLog(JsonNode log) {

@@ -17,7 +17,10 @@ import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.TypedData;
 import net.statemesh.payments.evm.UnsignedCall;
 
-/** Builds the calls that start a transfer. It first checks both chains, because the source contract cannot see whether the target will pay. */
+/**
+ * Builds the calls that start a transfer. It first checks both chains, because the source contract cannot see whether
+ * the target will pay.
+ */
 public record TransferCalls(Bridge bridge, Address sender) {
     /** The calls that lock tokens in the vault, in their order: any approvals, and then the deposit. */
     public List<Call> deposit(Address recipient, long micros, Word zone) {

@@ -63,7 +63,9 @@ public record AttesterConfig(
         }
     }
 
-    /** Also enforces the rules that a development bridge on one machine cannot follow. */
+    /**
+     * Also requires that an attester has two servers per chain and no guardian key. Development bridges bypass this.
+     */
     public static AttesterConfig read(Path file) {
         AttesterConfig config = Json.read(file, AttesterConfig.class);
         if (config.keys.containsKey(ATTESTER)) {

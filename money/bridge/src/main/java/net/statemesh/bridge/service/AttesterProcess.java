@@ -31,7 +31,7 @@ import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
 
-/** Runs a loop for each role that the configuration has a key for. */
+/** Runs a loop for each role that the configuration has a key for. Relayers use only each chain's first source. */
 public final class AttesterProcess implements AutoCloseable {
     static final Duration POLL = Duration.ofMillis(500);
     private static final Duration WATCH = Duration.ofSeconds(5);
@@ -57,7 +57,6 @@ public final class AttesterProcess implements AutoCloseable {
         return start(config, (_, own) -> own);
     }
 
-    /** {@code attesterSources} can replace the sources that the attester of a direction reads. */
     static AttesterProcess start(
             AttesterConfig config, BiFunction<Direction, List<Chain>, List<Chain>> attesterSources) {
         AttesterProcess process = new AttesterProcess(config, attesterSources);
@@ -130,7 +129,7 @@ public final class AttesterProcess implements AutoCloseable {
         return account;
     }
 
-    /** Each pair of sources is watched separately, so that a silent or lying node cannot hide a theft. */
+    /** Sources are paired by position and watched separately, so that a silent or lying node cannot hide a theft. */
     private void watch(SigningKey guardian) {
         for (int i = 0; i < Math.max(home.size(), foreign.size()); i++) {
             Watcher watcher = new Watcher(

@@ -16,7 +16,8 @@ import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 
 /**
- * Six attesters, a relayer and a watcher in one process, for development. Their keys are all in one folder, so it protects nothing.
+ * Six attesters, a relayer and a watcher in one process, for development. Their keys are all in one folder, so it
+ * protects nothing.
  *
  * @param ports a loopback port for each attester
  */

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
-/** The last result of each loop. A result expires, because a source that responds byte by byte blocks a loop without failing it. */
+/**
+ * The last result of each loop. A result expires, because a source that responds byte by byte blocks a loop without
+ * failing it.
+ */
 final class Problems {
     private static final Duration VALIDITY = Duration.ofMinutes(3);
 

@@ -10,7 +10,7 @@ import net.statemesh.client.ChainClientErrors;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Rpc;
 
-/** Spaces out the requests to a provider, and keeps its URL, which often contains an API key, out of errors. */
+/** Spaces out the requests to a provider. Errors name only its host and port, because URLs often contain API keys. */
 public final class ProviderRpc implements Rpc {
     private final ChainClient client;
     private final long intervalNanos;
@@ -21,7 +21,6 @@ public final class ProviderRpc implements Rpc {
         intervalNanos = TimeUnit.SECONDS.toNanos(1) / requestsPerSecond;
     }
 
-    /** The host and port of a URL. */
     static String server(String url) {
         return url.replaceFirst("^\\w+://([^/]*@)?", "")
                 .replaceFirst("[/?#].*", "")
@@ -42,7 +41,6 @@ public final class ProviderRpc implements Rpc {
         }
     }
 
-    /** Returns how long a request must wait for its turn. */
     synchronized long reserve(long nowNanos) {
         long wait = Math.max(0, nextNanos - nowNanos);
         nextNanos = nowNanos + wait + intervalNanos;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.payments.evm.Rpc;
 
-/** Reuses each response for a short time, so that the attesters of a development committee cost its node as much as one does. */
+/**
+ * Reuses each response for a short time, so that the attesters of a development committee cost its node as much as one
+ * does.
+ */
 final class SharedRpc implements Rpc {
     private record Request(String method, List<Object> params) {}
 
