@@ -15,7 +15,10 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
-/** The console's listener. Until the first connection arrives it has only a socket, so an unused console costs next to nothing. */
+/**
+ * The console's listener. Until the first connection arrives it has only a socket, so an unused console costs next to
+ * nothing.
+ */
 public final class ConsoleServer implements AutoCloseable {
     private final Parts parts = new Parts();
     private final ZoneAccess zone;

@@ -40,7 +40,10 @@ import net.statemesh.console.zone.ZoneAccess;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 
-/** Maps requests to their handlers, and applies the checks that all of them share. */
+/**
+ * Maps requests to their handlers. Below {@code /api/}, it refuses other origins, except for JSON-RPC and the OIDC
+ * callback. It requires a login for everything that {@link #serveUser} handles.
+ */
 final class Routes implements HttpServer.Handler, AutoCloseable {
     private static final String BILLING = ConsoleNames.BILLING_PATH + "/";
     private static final String HISTORY = "/api/history/";

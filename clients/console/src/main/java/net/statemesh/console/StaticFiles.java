@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 
-/** Serves the front end: {@code /} and the files below {@code /assets/}, which the build has named by their content and compressed. */
+/**
+ * Serves the front end: {@code /} and the files below {@code /assets/}, which the build has named by their content and
+ * compressed.
+ */
 record StaticFiles(Optional<Path> override) {
     private static final String RESOURCES = "/net/statemesh/console/web/";
     private static final Pattern ASSET = Pattern.compile("/(assets/\\w[\\w.-]{0,200}\\.(\\w+))");

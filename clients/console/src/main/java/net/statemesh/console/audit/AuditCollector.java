@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows one API server's audit log. It saves its position after the trails are written, so a crash or an outage loses no entry. */
+/**
+ * Follows one API server's audit log. It saves its position after the trails are written, so a crash or an outage loses
+ * no entry while its log file exists.
+ */
 public final class AuditCollector {
     private static final Logger LOG = LoggerFactory.getLogger(AuditCollector.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -55,7 +58,6 @@ public final class AuditCollector {
         });
     }
 
-    /** Copies one batch of the log. */
     public void collect() throws IOException {
         AuditLogReader.Position from = position == null ? savedPosition() : position;
         AuditLogReader.Batch batch = reader.read(from);

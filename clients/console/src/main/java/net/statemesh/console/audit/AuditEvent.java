@@ -25,12 +25,15 @@ public record AuditEvent(String namespace, AuditTrail.Entry entry) {
             "statemesh:.*|system:(?!serviceaccount:).*|system:serviceaccount:(kube-system|statemesh-system):.*");
     private static final int MAX_CHARS = 253;
 
-    /** Whether a user's requests belong in the trail. Those of the zone's components follow from them, and are far more. */
+    /**
+     * Whether a user's requests belong in the trail. The zone's components are left out, because their many requests
+     * follow from those of users.
+     */
     public static boolean isAudited(String username) {
         return !COMPONENT.matcher(UserNames.display(username)).matches();
     }
 
-    /** Whether such a request changes something or enters a pod. */
+    /** Whether such a request enters a pod, or changes something other than Events and Leases. */
     public static boolean isAudited(String verb, String group, String resource, String subresource) {
         return STREAMS.contains(subresource)
                 || ((WRITES.contains(verb) || DELETIONS.contains(verb))

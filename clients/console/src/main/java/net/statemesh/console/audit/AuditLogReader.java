@@ -23,7 +23,9 @@ record AuditLogReader(Path log) {
     /** Whole lines, and the position after them. */
     record Batch(List<String> lines, Position next) {}
 
-    /** Starts at the current file if the position's file is gone. The position is unchanged if there is nothing to read. */
+    /**
+     * Starts at the current file if the position's file is gone. The position is unchanged if there is nothing to read.
+     */
     Batch read(Position from) throws IOException {
         if (Files.notExists(log)) {
             return new Batch(List.of(), from);

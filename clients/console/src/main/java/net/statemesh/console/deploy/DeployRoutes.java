@@ -21,7 +21,7 @@ import net.statemesh.console.http.Json;
 import net.statemesh.console.login.Caller;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** The requests that change a project's applications. Each has a client with only the caller's token. */
+/** Plans and changes a project's applications. Each request has a client with only the caller's token. */
 public final class DeployRoutes {
     private static final Pattern PATH = Pattern.compile(
             "/api/projects/(?<project>[a-z0-9-]{1,63})/(?:(?<verb>plan|deploy|rollback)|applications/(?<name>[a-z0-9-]{1,63}))");
@@ -60,7 +60,10 @@ public final class DeployRoutes {
         });
     }
 
-    /** The API server checks each write again. This check keeps everybody else from having files parsed, and says the same for a project that does not exist. */
+    /**
+     * The API server checks each write again. This check keeps unauthorized users from having files parsed, and does
+     * not reveal whether the project exists.
+     */
     private static void requireDeveloper(ApiClient api, Caller caller, String project) {
         if (!new SelfReviews(api).may("patch", "applications", project, "")) {
             throw new StateMeshException(

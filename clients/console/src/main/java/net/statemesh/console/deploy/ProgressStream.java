@@ -14,7 +14,10 @@ import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
 
-/** Sends the progress of a rollout as lines of JSON. The response begins with the first line, so an earlier error keeps its HTTP status. */
+/**
+ * Sends the progress of a rollout as lines of JSON. The response begins with the first line, so an earlier error keeps
+ * its HTTP status.
+ */
 final class ProgressStream implements DeployListener {
     /** Shorter than the idle timeouts of the router and of common proxies. */
     private static final Duration ALIVE_INTERVAL = Duration.ofSeconds(15);

@@ -11,7 +11,10 @@ import net.statemesh.cli.source.PlanText;
 import net.statemesh.console.http.ConsoleErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of a JSON object. A null value is the same as an absent one. Errors never quote a value, which can be a secret. */
+/**
+ * Reads the fields of a JSON object. A null value is the same as an absent one. Errors never quote a value, which can
+ * be a secret.
+ */
 final class RequestFields {
     private final JsonNode object;
     private final String prefix;

@@ -25,7 +25,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The server's end of a WebSocket with binary messages. It reads from the network only while nothing waits to be received. */
+/**
+ * The server's end of a WebSocket with binary messages. It reads from the network only while nothing waits to be
+ * received.
+ */
 public final class BinarySocket {
     private static final int MAX_MESSAGE_BYTES = 256 << 10;
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the requests of one connection, and starts a thread for each. Its methods run on the event loop. */
+/** Collects the requests of one connection on the event loop, and serves them one at a time, each on a new thread. */
 final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /** Small bodies do not count against the shared budget, so that large uploads cannot block signing in. */
     static final int FREE_BODY_BYTES = 16 << 10;

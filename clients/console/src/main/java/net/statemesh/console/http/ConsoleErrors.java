@@ -21,13 +21,12 @@ public final class ConsoleErrors {
     /** The request comes from another site, or the user may not do this. */
     public static final ErrorCode FORBIDDEN = new ErrorCode("SM-CONSOLE-003", ErrorKind.NOT_AUTHORISED);
 
-    /** Too many requests are open. Close some tabs or streams, and try again. */
+    /** Too many requests are open. */
     public static final ErrorCode BUSY = new ErrorCode("SM-CONSOLE-004", ErrorKind.PLATFORM);
 
-    /** A service behind the console does not respond. Try again later. */
+    /** A service behind the console does not respond. */
     public static final ErrorCode UNAVAILABLE = new ErrorCode("SM-CONSOLE-005", ErrorKind.PLATFORM);
 
-    /** The request's body is too large. */
     public static final ErrorCode TOO_LARGE = new ErrorCode("SM-CONSOLE-006", ErrorKind.USER);
 
     private static final Map<ErrorCode, Integer> STATUS = Map.of(

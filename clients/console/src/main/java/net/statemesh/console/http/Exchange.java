@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.error.StateMeshException;
 
-/** One request and its response. Every response is private to the console's origin and inert, unless a handler replaces those headers. */
+/**
+ * One request and its response. The default headers forbid caching, scripts, framing and use by other origins; a
+ * handler can replace them. Only {@link #abort} and {@link #cancel} are thread-safe.
+ */
 public final class Exchange {
     private static final long WRITE_SECONDS = 60;
 
@@ -86,8 +89,9 @@ public final class Exchange {
     }
 
     /**
-     * Returns empty also if the name appears twice, because one of the values cannot be the console's. The name must match exactly: a lenient
-     * parser reads {@code ,__Host-x}, which any host of the domain can set, as {@code __Host-x}.
+     * Returns empty also if the name appears twice, because one of the values cannot be the console's. The name must
+     * match exactly: a lenient parser reads {@code ,__Host-x}, which any host of the domain can set, as
+     * {@code __Host-x}.
      */
     public Optional<String> cookie(String name) {
         List<String> values = head.headers().getAll("Cookie").stream()
@@ -119,7 +123,10 @@ public final class Exchange {
         return this;
     }
 
-    /** Sets a cookie that scripts cannot read. Its name must begin with {@code __Host-}, so that other hosts of the domain cannot set it. */
+    /**
+     * Sets a cookie that scripts cannot read. Its name must begin with {@code __Host-}, so that other hosts of the
+     * domain cannot set it.
+     */
     public void setCookie(String name, String value, Duration lifetime, String sameSite) {
         response.add(
                 "Set-Cookie",
@@ -177,7 +184,9 @@ public final class Exchange {
         var _ = channel.close();
     }
 
-    /** Aborts an unfinished response. After a finished one, the connection may already carry the client's next request. */
+    /**
+     * Aborts an unfinished response. After a finished one, the connection may already carry the client's next request.
+     */
     public void cancel() {
         if (!finished) {
             abort();

@@ -37,12 +37,15 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
     /**
      * An authenticated person.
      *
-     * @param subject identifies the person for ever, and is the end of the name
+     * @param subject identifies the person permanently, and is a suffix of the name
      * @param name the user name for a person who has none yet
      */
     record Person(String subject, String name, String displayName) {}
 
-    /** Returns the person's user name, or throws {@link LoginErrors#NOT_ADMITTED} with that name as its evidence. */
+    /**
+     * Returns the person's user name. Throws {@link LoginErrors#NOT_ADMITTED} with that name as its evidence, or
+     * {@link LoginErrors#LIMIT}.
+     */
     String admit(Person person, SignInSettings settings) {
         ApiClient api = zone.own();
         Optional<String> registered = registered(ConsoleNames.SUBJECT_LABEL + "=" + person.subject).stream()
@@ -62,7 +65,7 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
         return name;
     }
 
-    /** People whom an owner has invited get as many places again, so that strangers who fill the zone do not keep them out. */
+    /** The limit is doubled for people who already have a project, so that strangers cannot keep them out. */
     private void register(Person person, int maxUsers) {
         int limit = hasProject(person.name) ? 2 * maxUsers : maxUsers;
         try {

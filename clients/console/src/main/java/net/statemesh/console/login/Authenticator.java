@@ -11,7 +11,10 @@ import net.statemesh.console.http.Json;
 import net.statemesh.console.http.Permits;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Finds out who sent a request. The API server reviews the token each time, so the console needs no list of revoked logins. */
+/**
+ * Finds out who sent a request. The cookie counts only from the console's own pages. The API server reviews the token
+ * each time, so the console needs no list of revoked logins.
+ */
 public final class Authenticator {
     static final String COOKIE = "__Host-statemesh";
 
@@ -61,7 +64,6 @@ public final class Authenticator {
                 && status.at("/user/username").asText().equals(caller.username());
     }
 
-    /** Whether the caller has the permission that these resource attributes describe. */
     boolean may(Caller caller, JsonNode attributes) {
         ObjectNode review =
                 Json.object().put("apiVersion", "authorization.k8s.io/v1").put("kind", "SubjectAccessReview");

@@ -18,7 +18,10 @@ import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Issues logins. A login that derives from another one cannot extend it beyond the limit that the first sign-in has set. */
+/**
+ * Issues logins to callers that are already authenticated. A derived login cannot outlast the limit that the first
+ * sign-in has set, except the administrator's.
+ */
 record Issuer(ZoneAccess zone, InstantSource clock) {
     static final String BROWSER = "browser";
     static final String CLI = "cli";
@@ -75,7 +78,10 @@ record Issuer(ZoneAccess zone, InstantSource clock) {
                 .orElseThrow();
     }
 
-    /** Invalid settings disable wallets and OIDC. Tokens and links then get the default lifetimes, so that the administrator is not locked out. */
+    /**
+     * Invalid settings disable wallets and OIDC. Tokens and links then get the default lifetimes, so that the
+     * administrator is not locked out.
+     */
     private SignInSettings lifetimes() {
         Map<String, String> stored = UserObjects.storedSettings(zone.own());
         try {

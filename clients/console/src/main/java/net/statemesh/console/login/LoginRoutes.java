@@ -84,7 +84,7 @@ public final class LoginRoutes {
         return exchange.path().equals(OidcSignIn.CALLBACK);
     }
 
-    /** Deletes expired logins and records, and the registered users who have nothing left. */
+    /** Deletes expired logins and records, and registered users with neither a login nor a project. */
     public void removeExpired() {
         singleUse.removeExpired();
         accounts.removeUnused();

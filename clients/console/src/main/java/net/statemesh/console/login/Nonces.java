@@ -19,7 +19,9 @@ import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.console.zone.Cached;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Nonces that carry their expiry and a MAC, so that issuing one stores nothing. */
+/**
+ * Nonces that carry their expiry and a MAC, so that issuing one stores nothing. {@link SingleUse} prevents their reuse.
+ */
 final class Nonces {
     private static final String KEY_NAME = "nonce-key";
     private static final int KEY_BYTES = 32;

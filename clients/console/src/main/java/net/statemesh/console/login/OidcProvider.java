@@ -56,7 +56,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientTls;
 import org.jspecify.annotations.Nullable;
 
-/** The zone's OpenID provider, for one step of the authorization code flow with PKCE. The Nimbus SDK builds and validates the messages. */
+/**
+ * The zone's OpenID provider, for one step of the authorization code flow with PKCE. The Nimbus SDK builds and
+ * validates the messages.
+ */
 final class OidcProvider implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 256 << 10;
@@ -94,7 +97,6 @@ final class OidcProvider implements AutoCloseable {
                 .toURI();
     }
 
-    /** Exchanges the code, and returns the claims about the user. */
     ClaimsSet redeem(String code, String nonce, String verifier) throws IOException, ParseException {
         OIDCProviderMetadata provider = metadata();
         var grant = new AuthorizationCodeGrant(new AuthorizationCode(code), callback, new CodeVerifier(verifier));
@@ -164,7 +166,7 @@ final class OidcProvider implements AutoCloseable {
         return found;
     }
 
-    /** Only a provider on loopback may use plain HTTP, and only on its own host. */
+    /** Allows plain HTTP only at the host and port of an HTTP issuer, which the settings restrict to loopback. */
     private URI secure(@Nullable URI endpoint) throws IOException {
         URI own = URI.create(issuer);
         if (endpoint == null

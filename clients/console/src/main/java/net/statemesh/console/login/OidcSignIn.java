@@ -25,7 +25,10 @@ import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Signs a user in at the zone's OpenID provider. The state of the flow is in a cookie, which ties it to the browser that began it. */
+/**
+ * Signs a user in at the zone's OpenID provider. The state of the flow is in a cookie, which ties it to the browser
+ * that began it.
+ */
 record OidcSignIn(ZoneAccess zone) {
     static final String CALLBACK = "/api/login/oidc/callback";
 

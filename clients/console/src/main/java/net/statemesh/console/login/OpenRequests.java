@@ -16,9 +16,11 @@ import java.util.function.Predicate;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 
-/** Limits the requests that users have open, and ends those whose login or permission has gone. API servers check both only at the start. */
+/**
+ * Limits the requests that users have open, and ends those whose login or permission has gone. API servers check both
+ * only at the start.
+ */
 public final class OpenRequests {
-    /** How often {@link #endRevoked} should run. */
     public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     /** Each needs a connection to the API server, which has a limit for each address. */
@@ -36,7 +38,8 @@ public final class OpenRequests {
     }
 
     /**
-     * If the console is full, the user with the most requests loses the oldest one, so that a few users cannot lock out the others.
+     * If the console is full, the user with the most requests loses the oldest one, so that a few users cannot lock out
+     * the others. A user who has about as many is refused instead.
      *
      * @param permission the resource attributes that the caller needs for as long as the request is open
      */

@@ -5,8 +5,9 @@ import java.util.List;
 import net.statemesh.console.http.Exchange;
 
 /**
- * Decides whether a request comes from the console's own pages. Customers' applications are on the same site as the console, so SameSite
- * cookies do not stop them. Browsers set Origin and Sec-Fetch-Site themselves, and pages cannot change either.
+ * Decides whether a request comes from the console's own pages. Customers' applications are on the same site as the
+ * console, so SameSite cookies do not stop them. Browsers set Origin and Sec-Fetch-Site themselves, and pages cannot
+ * change either.
  */
 public final class Origins {
     private Origins() {}

@@ -18,7 +18,10 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Records of things that work once. They are Secrets, so that all instances of the console agree and a restart forgets nothing. */
+/**
+ * Records of things that work once. They are Secrets, so that all instances of the console agree and a restart forgets
+ * nothing.
+ */
 record SingleUse(ZoneAccess zone, InstantSource clock) {
     static final Duration LIFETIME = Duration.ofMinutes(10);
 
@@ -30,8 +33,8 @@ record SingleUse(ZoneAccess zone, InstantSource clock) {
     }
 
     /**
-     * Keeps a new login until a client claims it with the key. The record is deleted with the login, so these records
-     * are as bounded as logins.
+     * Keeps a new login until a client claims it, or returns false if the key is taken. A user's record is deleted with
+     * the login, which bounds their number.
      */
     boolean deposit(String key, Caller login) {
         ObjectNode secret = secret(name(key), LIFETIME);
@@ -59,7 +62,7 @@ record SingleUse(ZoneAccess zone, InstantSource clock) {
         return UserObjects.delete(zone.own(), UserObjects.SECRETS + "/" + name(key));
     }
 
-    /** Deletes expired logins too. */
+    /** Deletes users' expired logins too. */
     void removeExpired() {
         ApiClient api = zone.own();
         api.list(UserObjects.SECRETS + "?labelSelector=" + ApiPaths.encode(Logins.EXPIRES)).stream()

@@ -11,7 +11,10 @@ final class UserCredentials {
 
     private UserCredentials() {}
 
-    /** Accepts the output of {@code users add} or a bare token, and ignores white space. Returns the empty string for damaged input. */
+    /**
+     * Accepts the output of {@code users add} or a bare token, and ignores white space. Returns the empty string for
+     * damaged input.
+     */
     static String tokenIn(String text) {
         String word = text.replaceAll("[\\s\\uFEFF]", "");
         if (!word.startsWith(PREFIX)) {

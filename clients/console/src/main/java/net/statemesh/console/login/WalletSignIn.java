@@ -41,7 +41,7 @@ final class WalletSignIn {
     private final InstantSource clock;
     private final Nonces nonces;
 
-    /** By URL. A chain's ID never changes, so keys can sign in while the chain is down. */
+    /** By URL. A chain's ID never changes, so once it is known, keys can sign in while the chain is down. */
     private final Map<String, Long> chainIds = new ConcurrentHashMap<>();
 
     WalletSignIn(ZoneAccess zone, SingleUse singleUse, InstantSource clock) {
@@ -94,7 +94,9 @@ final class WalletSignIn {
         }
     }
 
-    /** The code is checked first, because a precompile that returns its input would otherwise accept every signature. */
+    /**
+     * The code is checked first, because a precompile that returns its input would otherwise accept every signature.
+     */
     private boolean contractAccepts(Address wallet, String text, String signature) {
         return chain().filter(node -> node.call("eth_getCode", wallet.toString(), "latest")
                                 .asText()

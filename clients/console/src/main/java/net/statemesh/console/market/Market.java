@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import net.statemesh.payments.PaymentErrors;
 import org.jspecify.annotations.Nullable;
 
-/** Maps the paths below {@code /api/market} to their handlers. Payments wait for blocks, so they have a limit of their own and cannot starve reads. */
+/**
+ * Maps the paths below {@code /api/market} to their handlers. Payments wait for blocks, so they have a limit of their
+ * own and cannot starve reads.
+ */
 public final class Market {
     private static final int MAX_READS = 8;
     private static final int MAX_PAYMENTS = 8;
@@ -22,7 +25,6 @@ public final class Market {
     public interface Sources {
         String zone();
 
-        /** The JSON-RPC URL of the zone's chain. */
         Optional<String> chainUrl();
 
         /** Calls the billing API anonymously. The result is empty in a zone without billing. */

@@ -16,8 +16,9 @@ import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.UnsignedCall;
 
 /**
- * A request that moves money. The browser sends it twice: first without a signature, which returns the message to sign and its deadline, and then
- * with both. The server keeps nothing in between.
+ * A request that moves money. The browser sends it twice: first without a signature, which returns the message to sign
+ * and its deadline, and then with both. The server keeps nothing in between. Claims and bridge deposits take only one
+ * request.
  */
 record Payment(String kind, Address wallet, String amount, Optional<Signed> signed) {
     record Signed(long deadline, Bytes signature) {}

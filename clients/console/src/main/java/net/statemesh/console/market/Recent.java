@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Shares one result among all visitors for a short time, so that the load on the zone does not grow with their number. */
+/**
+ * Shares one result among all visitors for a short time, so that the load on the zone does not grow with their number.
+ */
 final class Recent implements Supplier<JsonNode> {
     private final Duration maxAge;
     private final Supplier<JsonNode> source;

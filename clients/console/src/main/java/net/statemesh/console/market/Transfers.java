@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** Transfers through the zone's bridge, always to the sender's own address. */
 final class Transfers {
     private static final int REQUESTS_PER_SECOND = 25;
-    /** Holds the JSON-RPC URL of the other chain, unless that is a local zone's second chain. The URL never leaves the server. */
+    /**
+     * Holds the JSON-RPC URL of the other chain, unless that is a local zone's second chain. The URL never leaves the
+     * server.
+     */
     private static final String FOREIGN_RPC = "bridge/foreign-rpc";
 
     private record Provider(String url, Chain chain) {}

@@ -21,7 +21,7 @@ import net.statemesh.directory.ZoneRegistry;
 import net.statemesh.directory.ZoneView;
 import net.statemesh.payments.evm.Json;
 
-/** The capacity and prices of this zone, and of the other zones on its chain. Only sums leave this class. */
+/** The capacity and prices of this zone, and of the other zones on its chain. It reveals no single node or pod. */
 record Zones(ZoneChain zone) {
     private static final KubernetesSerialization MODELS = new KubernetesSerialization();
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The console's public data and payments: zones, towers, blocks, wallets and the bridge. Nothing here needs a login, because the data is public and
- * the contracts verify the wallet's signature on every payment. Start with {@link net.statemesh.console.market.Market}.
+ * The console's public data and payments: zones, towers, blocks, wallets and the bridge. Nothing here needs a login,
+ * because the data is public and only a wallet's signature can spend its money. Start with
+ * {@link net.statemesh.console.market.Market}.
  */
 @NullMarked
 package net.statemesh.console.market;

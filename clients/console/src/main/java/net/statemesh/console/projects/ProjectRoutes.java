@@ -46,7 +46,6 @@ public final class ProjectRoutes {
         this.selfService = new SelfService(zone, clock);
     }
 
-    /** Describes the terms of self-service projects. */
     public static ObjectNode terms(SignInSettings settings) {
         return Json.object()
                 .put("projectsPerUser", settings.number(SignInSetting.PROJECTS_PER_USER))

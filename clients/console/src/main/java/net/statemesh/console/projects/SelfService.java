@@ -34,7 +34,10 @@ import net.statemesh.console.zone.ZoneAccess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and deletes projects for users, and lets members leave. This is the only place where the console changes a project with its own permissions. */
+/**
+ * Creates and deletes projects for users, and lets members leave. This is the only place where the console changes a
+ * project with its own permissions.
+ */
 final class SelfService {
     private static final Pattern NAME = Pattern.compile("(?!kube(-|$)|statemesh(-|$))[a-z]([a-z0-9-]{0,38}[a-z0-9])?");
     private static final int SUFFIX_BYTES = 3;
@@ -42,7 +45,7 @@ final class SelfService {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(SelfService.class);
 
-    /** Creations that run at the same time near a limit could all be refused. */
+    /** One at a time, because concurrent creations near a limit could all be refused. */
     private final Permits creations = new Permits(1, "new projects");
 
     private final ZoneAccess zone;
@@ -63,8 +66,8 @@ final class SelfService {
     }
 
     /**
-     * The name gets a random suffix. Users therefore cannot probe for other projects or take a name that means something, and no new project
-     * inherits the name, and with it the cached images, of a deleted one.
+     * The name gets a random suffix, unless the caller is the administrator. Users therefore cannot probe for other
+     * projects, take a meaningful name, or inherit the name and cached images of a deleted project.
      */
     JsonNode create(Caller caller, ApiClient asCaller, String wanted) throws InterruptedException {
         if (!NAME.matcher(wanted).matches()) {
@@ -128,7 +131,10 @@ final class SelfService {
                 .forEach(binding -> audit(caller, project, "delete", "rolebindings", binding)));
     }
 
-    /** The billing service pauses a new project until it has funds. While that service is down, the project would run for free. */
+    /**
+     * The billing service pauses a new project until it has funds. While that service is down, the project would run
+     * for free.
+     */
     private void requireBilling() {
         zone.billing().ifPresent(url -> {
             if (new Fetcher(zone)

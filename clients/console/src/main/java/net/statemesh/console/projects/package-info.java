@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The requests about projects that the Kubernetes API cannot answer in one call. */
+/** The requests about projects that the Kubernetes API cannot serve in one call. */
 @NullMarked
 package net.statemesh.console.projects;
 

@@ -12,7 +12,10 @@ import net.statemesh.console.http.Json;
 import net.statemesh.console.http.Permits;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** A public JSON-RPC endpoint of the zone's chain. Wallets need one, and the chain's own nodes are often unreachable from outside. */
+/**
+ * A public JSON-RPC endpoint of the zone's chain. Wallets need one, and the chain's own nodes are often unreachable
+ * from outside.
+ */
 public final class ChainRpc {
     private static final int MAX_BATCH = 20;
     private static final int MAX_CONCURRENT = 8;

@@ -17,13 +17,19 @@ import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.zone.ZoneAccess;
 
-/** Forwards one request, and streams its response. */
+/**
+ * Forwards one request, and streams its response. Only the client's {@code Accept} and {@code Content-Type} headers
+ * pass.
+ */
 public record Forwarder(ZoneAccess zone) {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(55);
     private static final int PIECE_BYTES = 16 << 10;
     private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH", "DELETE");
 
-    /** Every server reads such a path in the same way: it has no dot segments, empty segments, or encoded characters other than colons. */
+    /**
+     * Every server reads such a path in the same way: it has no dot segments, empty segments, or encoded characters
+     * other than colons.
+     */
     private static final Pattern SEGMENT = Pattern.compile("(?!\\.\\.?$)([\\w.:@-]|%3[aA]){1,253}");
 
     /** A browser renders none of these as a document. */
@@ -43,7 +49,6 @@ public record Forwarder(ZoneAccess zone) {
         }
     }
 
-    /** Errors call the receiver {@code service}. */
     public void forward(Exchange exchange, String service, URI url, Optional<String> token)
             throws IOException, InterruptedException {
         HttpResponse<InputStream> response;

@@ -20,7 +20,7 @@ public final class StreamPermission {
 
     private StreamPermission() {}
 
-    /** Returns the resource attributes of a request to the Kubernetes API that can stay open. */
+    /** Returns the resource attributes of any GET of a Kubernetes resource, and otherwise empty. */
     public static Optional<JsonNode> of(Exchange exchange) {
         Matcher path = PATH.matcher(exchange.path());
         if (!exchange.method().equals("GET") || !path.matches()) {

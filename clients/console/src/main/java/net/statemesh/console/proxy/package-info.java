@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Forwards requests to the zone's services. It adds the user's own token and nothing else, so each service decides what the user may do. */
+/**
+ * Forwards requests to the zone's services. It adds no credentials but the user's own token, so each service decides
+ * what the user may do.
+ */
 @NullMarked
 package net.statemesh.console.proxy;
 

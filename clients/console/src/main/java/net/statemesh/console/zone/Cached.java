@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers a value for a short time, so that anonymous requests cannot multiply the load on the API server. */
+/**
+ * Remembers a value for a short time, to reduce the load on the API server. Failures are not cached, and concurrent
+ * misses each call the source.
+ */
 public final class Cached<T> implements Supplier<T> {
     private final Supplier<T> source;
     private final Duration lifetime;

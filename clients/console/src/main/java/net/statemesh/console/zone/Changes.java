@@ -23,8 +23,9 @@ public final class Changes {
     }
 
     /**
-     * Creates an object within a limit that all instances of the console share. Each counts again after it has created its object, and deletes
-     * it if there are too many. The last one to count sees all the others, so the limit holds without a lock.
+     * Creates an object within a limit that all instances of the console share. Each counts again after it has created
+     * its object, and deletes it if there are too many. The last one to count sees all the others, so the limit holds
+     * without a lock, unless an instance crashes in between.
      *
      * @param requireWithinLimit throws if the existing objects and this many more exceed the limit
      */

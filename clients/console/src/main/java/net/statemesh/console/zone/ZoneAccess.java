@@ -18,7 +18,7 @@ import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.client.Kubeconfig;
 import org.jspecify.annotations.Nullable;
 
-/** The zone as the console sees it. Clients are created on first use. */
+/** The zone as the console sees it. It is thread-safe, and creates clients on first use. */
 public final class ZoneAccess implements AutoCloseable {
     private static final Duration CACHED = Duration.ofSeconds(2);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -37,17 +37,20 @@ public final class ZoneAccess implements AutoCloseable {
         return config;
     }
 
-    /** Returns the shared client with the console's own permissions. A user's request must never choose its paths. */
+    /**
+     * Returns the shared client with the console's own permissions. Callers must authorize any path that a request
+     * names.
+     */
     public synchronized ApiClient own() {
         Kubeconfig identity = config.identity().get();
         if (own == null || !own.who().equals(identity)) {
-            // Requests may still use the previous client, which ends when it is unreachable.
+            // Requests may still use the previous client, so it is left to the garbage collector.
             own = new ApiClient(identity);
         }
         return own;
     }
 
-    /** Opens a client that has only a user's token. */
+    /** Opens a client that has only a user's token. The caller closes it. */
     public ApiClient as(String user, String token) {
         Kubeconfig identity = config.identity().get();
         return new ApiClient(new Kubeconfig(identity.server(), user, identity.authorityPem(), null, null, token));
@@ -65,7 +68,6 @@ public final class ZoneAccess implements AutoCloseable {
         return anonymous;
     }
 
-    /** Trusts the zone CA, and has no credentials. */
     public Kubeconfig anonymousIdentity() {
         Kubeconfig identity = config.identity().get();
         return new Kubeconfig(identity.server(), "anonymous", identity.authorityPem(), null, null, null);
@@ -92,7 +94,10 @@ public final class ZoneAccess implements AutoCloseable {
         return config.ownChain().or(() -> settings().chainUrls().stream().findFirst());
     }
 
-    /** Returns empty also if the permission is missing, because some permissions are installed together with their objects. */
+    /**
+     * Returns empty also if the permission is missing, because some permissions are installed together with their
+     * objects.
+     */
     public Optional<JsonNode> read(String path) {
         try {
             return own().findPath(path);
