@@ -11,7 +11,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Requests documents from other zones. A zone cannot redirect the request, send too much, or hold it open by sending slowly. */
+/**
+ * Requests documents from other zones. A zone cannot redirect the request, send too much, or hold it open by sending
+ * slowly.
+ */
 public final class BoundedHttp implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)

@@ -13,7 +13,6 @@ import java.util.Objects;
 public record Capacity(int nodes, int availableNodes, Size total, Size free, List<Size> largestFree) {
     public static final int MAX_LISTED_NODES = 256;
 
-    /** An amount of CPU and memory. */
     public record Size(long cpuMillis, long memoryBytes) {
         public static final Size ZERO = new Size(0, 0);
 
@@ -33,7 +32,7 @@ public record Capacity(int nodes, int availableNodes, Size total, Size free, Lis
         largestFree = List.copyOf(largestFree);
     }
 
-    /** Returns how many replicas of this size fit. A replica cannot span nodes. */
+    /** Returns how many such replicas fit on the listed nodes. A replica cannot span nodes. */
     public long fitting(Size replica) {
         return largestFree.stream()
                 .mapToLong(node -> Math.clamp(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 
-/** Asks registered zones for their reports, all at the same time. */
+/** Concurrently asks the open zones for their reports. A failure becomes that zone's status. */
 public final class Directory {
     public static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_CONCURRENT_REQUESTS = 256;

@@ -11,9 +11,9 @@ import net.statemesh.machine.DnsNames;
 public final class RegionErrors {
     /** The region or zone is not known. */
     public static final ErrorCode UNKNOWN = new ErrorCode("SM-REGION-001", ErrorKind.USER);
-    /** The address range is in use, or none is left. */
+    /** The range is in use or differs from the registered one, or none is left. */
     public static final ErrorCode RANGE = new ErrorCode("SM-REGION-002", ErrorKind.USER);
-    /** The name belongs to another zone or region. */
+    /** The name belongs to another zone, region or owner. */
     public static final ErrorCode NAME_TAKEN = new ErrorCode("SM-REGION-003", ErrorKind.USER);
     /** Too few zones of the region can run the application. */
     public static final ErrorCode NO_FIT = new ErrorCode("SM-REGION-004", ErrorKind.USER);
@@ -28,7 +28,7 @@ public final class RegionErrors {
         return new StateMeshException(code, sentence, List.of(), List.of(next));
     }
 
-    /** Returns {@code name} if it can be the name of a region or a zone. */
+    /** Returns {@code name} if it is a DNS label, or throws {@link #INVALID}. */
     public static String requireName(String field, String name) {
         if (!DnsNames.isLabel(name)) {
             throw error(

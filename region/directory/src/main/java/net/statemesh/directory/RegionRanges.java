@@ -10,7 +10,10 @@ import net.statemesh.machine.Ipv4Range;
 
 /** Allocates the address ranges of a region's zones. Pure. */
 public final class RegionRanges {
-    /** The pool of a region without ranges of its own. It avoids the default range of a zone and the ranges of local zones. */
+    /**
+     * The pool of a region without ranges of its own. It avoids the default range of a zone and the ranges of local
+     * zones.
+     */
     static final Ipv4Range DEFAULT_POOL = Ipv4Range.of("10.128.0.0/9");
     /** A zone of this size holds 764 nodes. */
     private static final int ZONE_PREFIX = 14;
@@ -21,9 +24,10 @@ public final class RegionRanges {
     private RegionRanges() {}
 
     /**
-     * Returns the range of a zone: the registered one, else the wanted one, else the first that is free.
+     * Returns a zone's registered range, else the wanted one, else the first free one. Throws if the first two differ,
+     * or the range overlaps another zone of the region.
      *
-     * @param avoided further ranges that a new one must not overlap
+     * @param avoided further ranges to skip, only when searching for a free one
      */
     public static Ipv4Range choose(
             ZoneRegistry registry, String region, String zone, Optional<Ipv4Range> wanted, List<Ipv4Range> avoided) {

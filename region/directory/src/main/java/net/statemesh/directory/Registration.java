@@ -13,7 +13,10 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.machine.Ipv4Range;
 
-/** Collects the registry calls that are still needed for some zones. Each step sees the effect of the earlier ones. Pure. */
+/**
+ * Collects missing registry calls without sending them. Later steps see the effect of {@link #addZone}, but not of
+ * {@link #publish}.
+ */
 public final class Registration {
     private final List<Bytes> calls = new ArrayList<>();
     private final ZoneRegistry registry;
@@ -30,7 +33,8 @@ public final class Registration {
     }
 
     /**
-     * Ensures that the region exists and has the zone, and returns the zone's range as {@link RegionRanges#choose} does.
+     * Ensures that the region exists and has the zone, and returns the zone's range as {@link RegionRanges#choose}
+     * does.
      *
      * @param live whether to open the zone; a live zone is never set back to planned
      */
@@ -69,7 +73,7 @@ public final class Registration {
         return registry.zone(zone).map(ZoneEntry::of).map(ZoneEntry::gateway);
     }
 
-    /** Makes this the gateway of a zone that has been added. The zone's other endpoints remain. */
+    /** Replaces the gateway of an existing zone, which the sender must own. Other endpoints remain. */
     public void publish(String zone, GatewayEndpoint gateway) {
         RegistryEntry entry = registry.zone(zone).orElseThrow();
         if (gateway.equals(ZoneEntry.of(entry).gateway())) {

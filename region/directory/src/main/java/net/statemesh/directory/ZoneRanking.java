@@ -7,9 +7,9 @@ import java.util.Map;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.api.price.Reservation;
 
-/** Orders the zones of a region for a new application: the cheapest in which it fits comes first, and free capacity breaks a tie. Pure. */
+/** Orders zones for a new application: eligible ones first, then the cheapest, then by how many replicas fit. Pure. */
 public final class ZoneRanking {
-    /** A zone, and a sentence about why it is eligible or not. */
+    /** A zone, and why it is eligible or not. */
     public record Candidate(String zone, boolean eligible, long hourlyMicros, long fitting, String reason) {}
 
     private ZoneRanking() {}

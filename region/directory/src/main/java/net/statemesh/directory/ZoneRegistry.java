@@ -7,7 +7,7 @@ import net.statemesh.client.ChainState;
 import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.contracts.RegistryViews;
 
-/** The regions and zones on the chain after one block. */
+/** The chain's regions and zones as of one block. */
 public record ZoneRegistry(List<RegistryEntry> regions, List<RegistryEntry> zones) {
     public static ZoneRegistry read(ChainState chain) {
         RegistryViews views = chain.requireRegistry().registry();

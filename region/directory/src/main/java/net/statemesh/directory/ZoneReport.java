@@ -32,7 +32,7 @@ public record ZoneReport(
         List<String> peers) {
     public static final String PATH = "/v1/report";
     static final int MAX_BYTES = 64 << 10;
-    /** A report counts only for this long, which also is the tolerated difference between clocks. */
+    /** The maximum age of a report, and the tolerated clock skew. */
     private static final long MAX_AGE_SECONDS = 60;
 
     private static final String SIGNATURE_CONTEXT = "statemesh zone report 1\0";
@@ -63,7 +63,10 @@ public record ZoneReport(
         return MeshJson.write(new Envelope(json, Base64.getEncoder().encodeToString(key.sign(message(json)))));
     }
 
-    /** Decides what a response of a zone's gateway means. Unchecked text of the zone never becomes part of the result. */
+    /**
+     * Checks a gateway's response against the registry and the clock. The result never contains unvalidated text from
+     * it.
+     */
     static ZoneView verify(ZoneEntry entry, ZoneKey key, byte[] response, Instant now) {
         try {
             Envelope envelope = MeshJson.read(response, Envelope.class);

@@ -7,11 +7,14 @@ import java.util.Optional;
 /**
  * A zone in the directory.
  *
- * @param problem why it is offline, refused or unhealthy; otherwise empty
+ * @param problem why it is offline, refused or not serving; otherwise empty, even without available nodes
  * @param report present only while it is live
  */
 public record ZoneView(ZoneEntry entry, Status status, String problem, Optional<ZoneReport> report) {
-    /** A zone is live only while it is open on the chain and delivers a valid report. A region has the first status that one of its zones has. */
+    /**
+     * Statuses from best to worst; a region has its best zone's. A live zone is open on the chain and delivers a valid
+     * report.
+     */
     public enum Status {
         LIVE,
         OFFLINE,
