@@ -12,7 +12,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves one JSON document, which can depend on the client's address. The JVM options limit connections and their duration. */
+/**
+ * Serves one JSON document, which can depend on the client's address. The JVM options limit connections and their
+ * duration.
+ */
 final class DocumentServer implements AutoCloseable {
     private static final int BACKLOG = 128;
     private static final int NO_BODY = -1;

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Polls one peer for its offer. WireGuard authenticates both ends, because only that peer can use its tunnel address. */
+/**
+ * Polls one peer for its offer. WireGuard authenticates both ends, because only that peer can use its tunnel address.
+ */
 final class PeerSession implements AutoCloseable {
     static final String PATH = "/v1/offer";
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    /** A zone that has not responded for this long leaves the regional DNS responses. */
+    /** After this silence, failover stops using the zone. Its last offer still links projects. */
     private static final Duration LOST_AFTER = Duration.ofSeconds(5);
 
     private static final String NO_TAG = "\"\"";
@@ -41,7 +43,10 @@ final class PeerSession implements AutoCloseable {
     private volatile long heardNanos = System.nanoTime();
     private String tag = NO_TAG;
 
-    /** A peer with a {@code saved} offer counts as connected at first, so that a restart does not interrupt relayed requests. */
+    /**
+     * A peer with a {@code saved} offer counts as connected at first, so that a restart does not interrupt relayed
+     * requests.
+     */
     PeerSession(Peer peer, Optional<Offer> saved, BoundedHttp http, Runnable changed) {
         this.peer = peer;
         this.http = http;
@@ -50,7 +55,6 @@ final class PeerSession implements AutoCloseable {
                 .orElse(new RemoteZone(PeerStatus.of(State.WAITING, "the tunnel is being set up"), Optional.empty()));
     }
 
-    /** Starts polling, unless it has started. */
     void start() {
         if (daemon == null) {
             heardNanos = System.nanoTime();

@@ -60,7 +60,7 @@ final class Peering implements AutoCloseable {
         return state;
     }
 
-    /** Returns the zones that respond through their tunnel. */
+    /** Returns the zones that respond with a valid offer. */
     List<String> connected() {
         return sessions.values().stream()
                 .flatMap(session -> session.current().currentOffer().stream())

@@ -37,7 +37,7 @@ import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.SigningKey;
 
 /**
- * The region service. The chain, the API server, the disk and each peer have a loop of their own, so that none of them can delay a
+ * The region service. Chain reads, API writes, disk writes and each peer have their own loops, so none delays a
  * revocation. Packets never pass through this process, and keep flowing while it is down.
  */
 public final class RegionService implements AutoCloseable {

@@ -42,7 +42,10 @@ import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the {@link LocalZone} at one moment. It leaves out whatever a peer would refuse, so that no customer can spoil the zone's offer. */
+/**
+ * Builds the {@link LocalZone} at one moment. It leaves out whatever a peer would refuse, so that no customer can spoil
+ * the zone's offer.
+ */
 public final class Exports {
     private final ZoneWatch watch;
     private final Set<String> lostNodes;

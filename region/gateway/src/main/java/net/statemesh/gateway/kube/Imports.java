@@ -20,7 +20,10 @@ import net.statemesh.gateway.plan.Offer;
 import net.statemesh.gateway.plan.ProjectLinks;
 import net.statemesh.mesh.membership.MeshJson;
 
-/** The Services and EndpointSlices that stand for remote projects. They are in the system namespace, where customers cannot write. Pure. */
+/**
+ * The Services and EndpointSlices that stand for remote projects. They are in the system namespace, where customers
+ * cannot write. Pure.
+ */
 final class Imports {
     static final String SERVICE_NAME = "kubernetes.io/service-name";
     /** A digest of the wanted content, which cannot be compared directly because the API server adds defaults. */
@@ -28,7 +31,9 @@ final class Imports {
 
     private Imports() {}
 
-    /** Returns the objects by name. A Service comes after its endpoints, so that its name resolves only once it works. */
+    /**
+     * Returns the objects by name. A Service comes after its endpoints, so that its name resolves only once it works.
+     */
     static Map<String, HasMetadata> of(List<ProjectLinks.Link> links) {
         Map<String, HasMetadata> objects = new LinkedHashMap<>();
         for (ProjectLinks.Link link : links) {

@@ -17,7 +17,7 @@ import net.statemesh.mesh.membership.MeshJson;
 final class PeerStatuses {
     private PeerStatuses() {}
 
-    /** Only the project itself can damage the annotation. Its peers are then pinned again. */
+    /** Returns the pinned identity of each peer. If the project has damaged the annotation, they are pinned again. */
     static Map<ZoneProject, String> pinned(ConfigMap map) {
         Map<ZoneProject, String> pinned = new HashMap<>();
         try {

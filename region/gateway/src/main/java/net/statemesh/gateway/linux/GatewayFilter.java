@@ -15,7 +15,10 @@ import net.statemesh.gateway.plan.RegionAddresses;
 import net.statemesh.gateway.plan.RelayPorts;
 import net.statemesh.machine.Ipv4Range;
 
-/** The gateway's nftables table. Pod traffic is filtered without connection tracking, so a revocation also ends open connections. Pure. */
+/**
+ * The gateway's nftables table. Pod traffic is filtered without connection tracking, so a revocation also ends open
+ * connections. Pure.
+ */
 final class GatewayFilter {
     static final String TABLE = "ip statemesh-region";
     static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
@@ -110,7 +113,10 @@ final class GatewayFilter {
                 + projects(wanted.links()) + CHAINS + "}\n";
     }
 
-    /** A packet needs two lookups, however many projects are linked: its local address selects the set of allowed remote addresses. */
+    /**
+     * A packet needs two lookups, however many projects are linked: its local address selects the set of allowed remote
+     * addresses.
+     */
     private static String projects(List<ProjectLinks.Link> links) {
         StringBuilder script = new StringBuilder();
         Map<Ipv4Range, String> owners = new HashMap<>();

@@ -24,7 +24,10 @@ import net.statemesh.mesh.membership.WireGuardKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the kernel forward what a {@link Forwarding} allows, and repairs what other software removes. One thread uses it. */
+/**
+ * Makes the kernel forward what a {@link Forwarding} allows. Repeated calls of {@link #apply} restore what other
+ * software removes. One thread uses it.
+ */
 public final class Tunnel {
     /** The TCP port, inside the tunnel, at which a gateway serves its offers. */
     public static final int OFFER_PORT = 21_841;
@@ -46,7 +49,9 @@ public final class Tunnel {
     private @Nullable Forwarding applied;
     private long auditedNanos;
 
-    /** Creates the interface if it is missing. The peers and rules of an earlier process remain until {@link #apply}. */
+    /**
+     * Creates the interface if it is missing. The peers and rules of an earlier process remain until {@link #apply}.
+     */
     public Tunnel(Settings settings, WireGuardSecret key) throws IOException {
         this.settings = settings;
         this.key = key;

@@ -8,7 +8,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import net.statemesh.mesh.membership.MeshJson;
 
-/** An offer that its peer can read. The largest projects are left out first, so that no customer can cut off the others. */
+/**
+ * An offer that its peer can read. The largest projects are left out first, so that no customer can cut off the others.
+ */
 public record BoundedOffer(Offer offer, Set<String> omittedProjects) {
     public static BoundedOffer of(Offer whole, int maxBytes) {
         Map<String, Long> sizes = new TreeMap<>();

@@ -80,7 +80,10 @@ public record FailoverPlan(RegionalHosts hosts, RelayPorts ports) {
                 .orElse(List.of());
     }
 
-    /** If neither zone is healthy, this one remains, because its router can wake a sleeping application or explain the failure. */
+    /**
+     * If neither zone is healthy, this one remains, because its router can wake a sleeping application or explain the
+     * failure.
+     */
     private static List<String> addresses(LocalZone local, Offer.Failover own, Map<String, Offer> responding) {
         List<String> healthy = new ArrayList<>();
         if (local.edge().serving() && !own.targets().isEmpty()) {

@@ -23,7 +23,7 @@ public record LocalZone(
         Map<String, Map<ZoneProject, String>> pinned,
         List<Offer.Failover> failover,
         Offer.Edge edge) {
-    /** A peer learns only about the projects and applications that name it. */
+    /** Returns the projects and applications that name this peer, and the edge, which every peer receives. */
     public Offer offerTo(String zone) {
         return new Offer(
                 name,

@@ -13,7 +13,8 @@ import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a zone tells one peer through the tunnel. Names and addresses end up in nftables and in the API, so the constructors validate them.
+ * What a zone tells one peer through the tunnel. Names and addresses end up in nftables and in the API, so the
+ * constructors validate their syntax, and {@link #violation} their ownership.
  *
  * @param projects those that allow at least one project of the peer
  * @param failover the applications whose partner is in the peer
@@ -67,7 +68,7 @@ public record Offer(String zone, List<Export> projects, List<Failover> failover,
         }
     }
 
-    /** The name is empty for the only port of a Service. */
+    /** The name may be empty for a Service's only port. */
     public record Port(String name, String protocol, int number) {
         public Port {
             require(
@@ -78,7 +79,10 @@ public record Offer(String zone, List<Export> projects, List<Failover> failover,
         }
     }
 
-    /** An application with zone failover, the first label of its regional host name, and the TCP ports of its ready replicas. */
+    /**
+     * An application with zone failover, the first label of its regional host name, and the TCP ports of its ready
+     * replicas.
+     */
     public record Failover(
             String project, String application, ZoneProject partner, String label, List<Target> targets) {
         public Failover {
@@ -90,7 +94,6 @@ public record Offer(String zone, List<Export> projects, List<Failover> failover,
         }
     }
 
-    /** A TCP port of a pod. */
     public record Target(Ipv4Range address, int port) {
         public Target {
             require(address.prefix() == Integer.SIZE && isPort(port), "target");

@@ -14,7 +14,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.directory.ZoneEntry;
 import net.statemesh.machine.Ipv4Range;
 
-/** The allowed zones that the registry confirms, and the reason for each of the others. */
+/**
+ * The allowed zones that the registry confirms and whose ranges and keys do not conflict, and why the others are
+ * refused.
+ */
 public record PeerSelection(List<Peer> accepted, Map<String, String> refused) {
     /**
      * The zone that selects.

@@ -7,7 +7,7 @@ package net.statemesh.gateway.plan;
  * @param id the identity that a remote project had when it was first connected; otherwise empty
  */
 public record PeerStatus(State state, String reason, String id) {
-    /** Traffic can flow only to a connected peer, and to an unreachable one whose region service alone is down. */
+    /** Project traffic flows only to a connected peer, or an unreachable one whose tunnel still works. */
     public enum State {
         CONNECTED,
         WAITING,

@@ -10,7 +10,7 @@ import net.statemesh.api.region.ZoneProject;
 import net.statemesh.gateway.plan.PeerStatus.State;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the pairs of projects that allow each other. */
+/** Links the projects that allow each other, unless the remote one was recreated since it was pinned. */
 public final class ProjectLinks {
     /** All pods of the two projects may exchange traffic, as far as their network policies allow. */
     public record Link(Offer.Export local, String zone, Offer.Export remote) {}
@@ -31,7 +31,10 @@ public final class ProjectLinks {
     private final Map<String, Map<String, PeerStatus>> statuses = new TreeMap<>();
     private ImportSize imported = ImportSize.ZERO;
 
-    /** {@code zones} has an entry for each zone that the administrator allows. At the limits, the largest remote projects are refused. */
+    /**
+     * {@code zones} has an entry for each zone that the administrator allows. At the limits, the largest remote
+     * projects are refused.
+     */
     public ProjectLinks(LocalZone local, Map<String, RemoteZone> zones) {
         local.projects().stream()
                 .flatMap(project -> project.allows().stream()

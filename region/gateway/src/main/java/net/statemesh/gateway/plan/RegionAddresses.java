@@ -11,7 +11,9 @@ public final class RegionAddresses {
 
     private RegionAddresses() {}
 
-    /** Returns the gateway's address inside the tunnel. It is the last one of the Service range, which no Service gets. */
+    /**
+     * Returns the gateway's address inside the tunnel. It is the last one of the Service range, which no Service gets.
+     */
     public static Ipv4Range tunnel(Ipv4Range zone) {
         return new Ipv4Range(zone.first() | ~zone.mask(), Integer.SIZE);
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The gateway's ports that lead to remote replicas. They are assigned in rotation, so that a router with outdated routes does not reach
- * another application through a port that was just released.
+ * The gateway's ports that lead to remote replicas. They are assigned in rotation, so that a router with outdated
+ * routes does not reach another application through a port that was just released.
  *
  * @param next the offset from {@link #FIRST} at which the search for a free port starts
  */

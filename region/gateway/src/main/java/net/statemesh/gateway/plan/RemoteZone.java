@@ -4,9 +4,9 @@ package net.statemesh.gateway.plan;
 import java.util.Optional;
 
 /**
- * The latest news about an allowed zone.
+ * The state of an allowed zone.
  *
- * @param offer its last valid offer, which remains in force while the zone is unreachable
+ * @param offer its latest offer, if that was valid; it remains in force while the zone is unreachable
  */
 public record RemoteZone(PeerStatus status, Optional<Offer> offer) {
     public static RemoteZone refused(String reason) {
