@@ -19,7 +19,10 @@ import net.statemesh.mesh.path.Link;
 import net.statemesh.mesh.path.Topology;
 import net.statemesh.mesh.state.MeshConfig;
 
-/** The endpoints at which each peer is tried. They are remembered, so peers find each other again without a control machine. */
+/**
+ * The endpoints at which each peer is tried. They are remembered, so peers find each other again without a control
+ * machine.
+ */
 final class Candidates {
     private final Subscriptions subscriptions;
     private volatile Map<String, List<Endpoint>> known;
@@ -56,8 +59,8 @@ final class Candidates {
     }
 
     /**
-     * The address that a node reports about itself counts only behind the same NAT, which often cannot loop packets back. Otherwise
-     * any operator could direct handshakes at the hosts of another operator's network.
+     * The address that a node reports about itself counts only behind the same NAT, which often cannot loop packets
+     * back. Otherwise any operator could direct handshakes at the hosts of another operator's network.
      */
     static List<Endpoint> ofNode(MeshConfig config, List<Location> own, List<Location> peer) {
         Set<String> ownHosts =

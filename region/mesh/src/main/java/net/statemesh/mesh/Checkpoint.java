@@ -12,7 +12,10 @@ import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.state.MeshFolder;
 
-/** Writes what a restart needs. It runs on its own thread, so a slow or full disk does not delay a revocation. */
+/**
+ * Saves the membership and the peers' endpoints. It runs on its own thread, so a slow or full disk does not delay a
+ * revocation.
+ */
 final class Checkpoint {
     private static final long INTERVAL_SECONDS = 1;
 

@@ -9,7 +9,10 @@ import net.statemesh.mesh.path.Topology;
 import net.statemesh.mesh.state.Keyring;
 import net.statemesh.mesh.state.MeshFolder;
 
-/** This machine's WireGuard keys. A new key is on disk before the zone hears of it, so a crash cannot lock the machine out. */
+/**
+ * This machine's WireGuard keys. A new key is on disk before the zone hears of it, so a crash cannot lock the machine
+ * out.
+ */
 final class MemberKeys {
     private final MeshFolder folder;
     private volatile Keyring keyring;

@@ -33,7 +33,10 @@ import net.statemesh.mesh.status.MeshStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mesh process of one machine. Closing it leaves the tunnels and routes in place, so traffic continues during a restart. */
+/**
+ * The mesh process of one machine. Closing it leaves the tunnels and routes in place, so traffic continues during a
+ * restart.
+ */
 public final class Mesh implements AutoCloseable {
     /** The TCP port of the membership and the UDP port of direct paths. Relays use the next UDP port. */
     public static final int DEFAULT_PORT = 21_820;
@@ -66,7 +69,8 @@ public final class Mesh implements AutoCloseable {
     }
 
     /**
-     * Configures the machine from its folder alone, and then follows the control machines. The mesh address is usable on return.
+     * Configures the machine from its folder alone, and then follows the control machines. The mesh address is usable
+     * on return.
      *
      * @param source present on a control machine
      * @throws StateMeshException if the folder or the machine is unusable

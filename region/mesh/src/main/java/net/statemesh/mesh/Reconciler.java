@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
 final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    /** Other software removes what it does not know: systemd-networkd does so with rules, and a firewall reload with tables. */
+    /**
+     * Other software removes what it does not know: systemd-networkd does so with rules, and a firewall reload with
+     * tables.
+     */
     private static final int AUDIT_EVERY_POLLS = 10;
 
     private final MembershipStore store;
@@ -63,7 +66,10 @@ final class Reconciler {
         wakeups.release();
     }
 
-    /** Waits for a change or the next poll, and reconciles. It does not back off after a failure, because revocations must not wait. */
+    /**
+     * Waits for a change or the next poll, and reconciles. It does not back off after a failure, because revocations
+     * must not wait.
+     */
     void awaitAndReconcile() throws InterruptedException {
         if (wakeups.tryAcquire(nextPollNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
             wakeups.drainPermits();

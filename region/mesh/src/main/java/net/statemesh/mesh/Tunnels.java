@@ -26,7 +26,7 @@ import net.statemesh.mesh.path.Topology;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the peers of each WireGuard interface equal to the topology, and restarts sessions that are silent. */
+/** Keeps the peers of each WireGuard interface equal to the topology, and restarts silent sessions of probed peers. */
 final class Tunnels {
     private static final Logger LOG = LoggerFactory.getLogger(Tunnels.class);
 
@@ -41,7 +41,9 @@ final class Tunnels {
         this.candidates = candidates;
     }
 
-    /** Removes every key that has no grant. It is a step of its own, so that no other failure can delay a revocation. */
+    /**
+     * Removes every key that has no grant. It is a step of its own, so that no other failure can delay a revocation.
+     */
     static void removeUngranted(Topology topology, Map<String, Device> devices) throws IOException {
         for (Map.Entry<String, Device> device : devices.entrySet()) {
             Set<WireGuardKey> ungranted =

@@ -14,7 +14,10 @@ import net.statemesh.mesh.membership.SigningKey;
 import net.statemesh.mesh.membership.WireGuardKey;
 import org.jspecify.annotations.Nullable;
 
-/** The authenticated subscribers of a server and what they have been sent. Each change is signed and encoded once for all of them. */
+/**
+ * The authenticated subscribers of a server and what they have been sent. Each change is signed and encoded once for
+ * all of them.
+ */
 final class Broadcast {
     private static final int MAX_CONNECTIONS_PER_MEMBER = 3;
 
@@ -64,7 +67,7 @@ final class Broadcast {
         subscribers.remove(subscriber);
     }
 
-    /** The change that removes a member is the last one that it receives. */
+    /** Ignores versions that are not newer. A removed member receives the change, and is then disconnected. */
     synchronized void publish(Membership next) {
         if (next.version() <= published.version()) {
             return;

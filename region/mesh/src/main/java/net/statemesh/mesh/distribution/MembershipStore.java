@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.mesh.membership.Membership;
 
-/** The newest membership that this machine has received from any source. */
+/** The newest membership from any source. It is thread-safe, and verifies no signatures. */
 public final class MembershipStore {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final AtomicReference<Membership> current;
@@ -20,7 +20,7 @@ public final class MembershipStore {
         return Objects.requireNonNull(current.get());
     }
 
-    /** The listener runs after each change, and must not block. */
+    /** The listener runs on each offering thread after a change, and must not block. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }

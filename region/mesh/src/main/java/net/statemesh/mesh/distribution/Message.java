@@ -22,7 +22,10 @@ import net.statemesh.mesh.membership.WireGuardKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
 import net.statemesh.mesh.state.Keyring;
 
-/** The protocol: a challenge, a hello, and then a refusal or a stream of updates and locations. A frame is a length and JSON. */
+/**
+ * The protocol: a challenge, a hello, and then a refusal or a stream of updates and locations. A frame is a length and
+ * JSON.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Message.Challenge.class, name = "challenge"),
@@ -78,7 +81,7 @@ sealed interface Message {
 
     record Update(SignedUpdate update) implements Message {}
 
-    /** The locations that changed. An empty one is a heartbeat. */
+    /** All locations at first, and then those that changed. An empty one is a heartbeat. */
     record Locations(Map<String, Location> members) implements Message {}
 
     default byte[] frame() {

@@ -15,7 +15,10 @@ import net.statemesh.mesh.membership.MemberRole;
 import net.statemesh.mesh.state.Keyring;
 import net.statemesh.mesh.state.MeshConfig;
 
-/** A member's connections to all control machines. The first to deliver a change wins, so a stale one cannot delay a revocation. */
+/**
+ * A member's connections to all control machines. The first to deliver a change wins, so a stale one cannot delay a
+ * revocation.
+ */
 public final class Subscriptions implements AutoCloseable {
     private final MeshConfig config;
     private final Supplier<Keyring> keyring;
@@ -28,7 +31,9 @@ public final class Subscriptions implements AutoCloseable {
         this.store = store;
     }
 
-    /** Follows the control machines of the membership, and also the configured ones while none of those is connected. */
+    /**
+     * Follows the control machines of the membership, and also the configured ones while none of those is connected.
+     */
     public synchronized void update() {
         Set<Endpoint> wanted = new LinkedHashSet<>();
         for (Grant grant : store.current().grants()) {

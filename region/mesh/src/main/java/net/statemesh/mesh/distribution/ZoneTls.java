@@ -27,7 +27,9 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** TLS 1.3 with a server that is identified by the zone key alone, so that no expiry date or clock can break the mesh. */
+/**
+ * TLS 1.3 with a server that is identified by the zone key alone, so that no expiry date or clock can break the mesh.
+ */
 final class ZoneTls {
     private static final String PROTOCOL = "TLSv1.3";
     /** RFC 8410, 3. */

@@ -25,7 +25,7 @@ public record Interfaces(String implementation, int mtuCeiling) {
     private static final int OVERHEAD_BYTES = 60;
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
 
-    /** Creates or repairs the interfaces of a topology, and removes the others. */
+    /** Creates or repairs the interfaces of a topology, and removes the mesh's other ones. */
     public static Interfaces ensure(Topology topology) throws IOException {
         Map<String, JsonNode> existing = list();
         List<String> commands = deletions(existing, topology.links().size());

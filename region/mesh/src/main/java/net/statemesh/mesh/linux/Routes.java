@@ -19,8 +19,8 @@ import net.statemesh.mesh.path.PathTable;
 import net.statemesh.mesh.path.Topology;
 
 /**
- * The mesh's routes and routing rules. The main table holds the selected path and MTU of each peer. Each interface also has a table
- * of its own, which probes and relayed packets use.
+ * The mesh's routes and routing rules. The main table holds the selected path and MTU of each peer. Each interface also
+ * has a table of its own, which probes and relayed packets use.
  */
 public final class Routes {
     /** Marks the routes that the mesh owns. */

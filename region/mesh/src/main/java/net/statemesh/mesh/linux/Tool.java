@@ -53,7 +53,7 @@ public final class Tool {
         return MeshJson.read(run(command).getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 
-    /** Runs all commands of {@code ip}, even if one of them fails. */
+    /** Runs all commands of {@code ip}, and then throws if any failed. */
     public static void ipBatch(List<String> commands) throws IOException {
         if (!commands.isEmpty()) {
             run("ip -force -batch -", String.join("\n", commands) + "\n");

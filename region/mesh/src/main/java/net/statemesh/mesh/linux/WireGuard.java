@@ -26,7 +26,6 @@ public final class WireGuard {
     private static final int PEER_FIELDS = 9;
     private static final String NONE = "(none)";
 
-    /** The state of an interface. */
     public record Device(String publicKey, int port, Map<WireGuardKey, Session> peers) {}
 
     /** The state of a peer. {@code handshakeEpochSeconds} is 0 until a handshake has succeeded. */
@@ -42,7 +41,6 @@ public final class WireGuard {
         return read(Link.PREFIX);
     }
 
-    /** Returns the interfaces whose names start with {@code prefix}. */
     public static Map<String, Device> read(String prefix) throws IOException {
         Map<String, Device> devices = new HashMap<>();
         Tool.run("wg show all dump")

@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import net.statemesh.machine.Ipv4Range;
 
-/** Removes grants that claim another member's name, key or addresses, so that one bad grant does not block a revocation. */
+/**
+ * Removes grants that claim another member's name, key or addresses, so that one bad grant does not block a revocation.
+ */
 public final class Conflicts {
     private final Map<String, Grant> byName = new LinkedHashMap<>();
     private final Map<WireGuardKey, Grant> byKey = new HashMap<>();
@@ -25,7 +27,7 @@ public final class Conflicts {
 
     private Conflicts() {}
 
-    /** Of two conflicting grants, the one that is unchanged since {@code before} wins. */
+    /** Of two conflicting grants, one that is unchanged since {@code before} wins, and otherwise the lower ID. */
     public static Membership resolve(Membership before, Membership next, Consumer<String> rejected) {
         Set<Grant> established = new HashSet<>(before.grants());
         List<Grant> ordered = new ArrayList<>(next.grants());

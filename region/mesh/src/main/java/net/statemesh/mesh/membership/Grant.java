@@ -45,7 +45,6 @@ public record Grant(
         require(role == MemberRole.CONTROL || !gateway, "gateway", gateway, "false for a node");
     }
 
-    /** A grant for a machine that is not the gateway. */
     public Grant(
             String id,
             String name,
@@ -62,7 +61,7 @@ public record Grant(
         return new Grant(id, name, identityKey, key, address, podRange, role, endpoint, gateway);
     }
 
-    /** Returns the source addresses that other members accept from this one. */
+    /** Returns the member's own addresses. Relays and the gateway may also send from others. */
     public List<Ipv4Range> ranges() {
         return podRange == null ? List.of(address) : List.of(address, podRange);
     }

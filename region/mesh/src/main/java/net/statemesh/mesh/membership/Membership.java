@@ -31,8 +31,8 @@ public record Membership(long version, List<Grant> grants, Set<String> revoked) 
     }
 
     /**
-     * Returns what a member holds after it has received {@code next}. An older version changes nothing. A newer one
-     * cannot undo a revocation, even if it comes from a zone that was restored from an earlier backup.
+     * Returns what a member holds after it has received {@code next}. An older or equal version changes nothing. A
+     * newer one cannot undo a revocation, even if it comes from a zone that was restored from an earlier backup.
      */
     public Membership advance(Membership next) {
         if (next.version <= version) {

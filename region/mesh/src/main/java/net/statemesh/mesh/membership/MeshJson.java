@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import net.statemesh.machine.Ipv4Range;
 
-/** The JSON form of the mesh's files and messages. Unknown fields are ignored, so that machines can be upgraded one at a time. */
+/**
+ * The JSON form of the mesh's files and messages. Unknown fields are ignored, so that machines can be upgraded one at a
+ * time.
+ */
 public final class MeshJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addMixIn(Ipv4Range.class, RangeAsText.class)

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The signed difference between two versions of the membership. The difference from {@link Membership#EMPTY} is a snapshot.
+ * The signed difference between two versions of the membership. The difference from {@link Membership#EMPTY} is a
+ * snapshot.
  *
  * @param payload the JSON text that was signed
  * @param signature the Ed25519 signature in base64
@@ -35,7 +36,7 @@ public record SignedUpdate(String payload, String signature) {
     }
 
     /**
-     * Returns the membership that this update describes.
+     * Returns the membership that this update describes. A snapshot may be older than {@code held}.
      *
      * @throws IOException if the zone did not sign it, or if it is neither a snapshot nor based on {@code held}
      */

@@ -8,7 +8,10 @@ import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** The Ed25519 key with which control machines sign the membership and authenticate to members. A zone has one. */
+/**
+ * An Ed25519 key. A zone's control machines share one, to sign the membership and authenticate to members. The gateway
+ * signs reports with another.
+ */
 public final class SigningKey {
     private final byte[] seed;
 

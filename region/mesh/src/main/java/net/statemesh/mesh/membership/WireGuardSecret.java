@@ -9,7 +9,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 
-/** A private X25519 key. It never leaves the machine that generated it. */
+/** A private X25519 key. No protocol transmits it, but backups can contain it. */
 public final class WireGuardSecret {
     private static final String PROOF_ALGORITHM = "HmacSHA256";
     private static final String PROOF_CONTEXT = "statemesh mesh key possession 1\0";
@@ -42,7 +42,8 @@ public final class WireGuardSecret {
     /**
      * Returns a value that only the holders of this key and of {@code other} can compute.
      *
-     * @throws GeneralSecurityException if {@code other} has a low order, so that anyone could compute it (RFC 7748, 6.1)
+     * @throws GeneralSecurityException if {@code other} has a low order, so that anyone could compute it (RFC 7748,
+     *     6.1)
      */
     public String proof(WireGuardKey other, String member) throws GeneralSecurityException {
         byte[] shared = new byte[KeyText.KEY_BYTES];

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** The public half of a zone's {@link SigningKey}. A member pins it when it joins. */
+/** The public half of a {@link SigningKey}. A member pins its zone's when it joins. */
 public record ZoneKey(@JsonValue String base64) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public ZoneKey {

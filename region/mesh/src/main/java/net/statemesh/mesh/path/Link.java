@@ -5,8 +5,8 @@ import net.statemesh.mesh.membership.Grant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WireGuard interface. WireGuard ties each source address to one peer of an interface, so every path needs its own interface if
- * a member is to accept packets on all paths at once.
+ * One WireGuard interface. WireGuard ties each source address to one peer of an interface, so every path needs its own
+ * interface if a member is to accept packets on all paths at once.
  *
  * @param slot 0 for the direct interface
  * @param relay the control machine that forwards this interface's packets, which may be this machine
@@ -19,7 +19,10 @@ public record Link(int slot, @Nullable Grant relay) {
 
     public static final Link DIRECT = new Link(0, null);
 
-    /** Probes are sent to this port. They leave from this port plus the slot, and a routing rule maps that to the interface. */
+    /**
+     * Probes are sent to this port. They leave from this port plus the slot, and a routing rule maps that to the
+     * interface.
+     */
     public static final int PROBE_PORT = 21_830;
 
     public static String device(int slot) {

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 /**
  * Finds the largest packet that one path carries without relying on ICMP, in the manner of RFC 8899.
  *
- * <p>Each round of a search probes sizes at doubling distances above the largest confirmed one. After the search, the result is
- * verified regularly. Sizes are multiples of 16, because WireGuard pads packets to those.
+ * <p>Each round of a search probes sizes at doubling distances above the largest confirmed one. After the search, the
+ * result is verified regularly. Sizes are multiples of 16, because WireGuard pads packets to those.
  */
 public final class MtuSearch {
     /** It fits an outer IPv6 packet of 1,280 bytes, and applies until more is known. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.mesh.path;
 
-/** What the probes say about one path to one peer. It counts probes instead of time, so a pause of this process fails no path. */
+/**
+ * What the probes say about one path to one peer. It counts probes instead of time, so a pause of this process fails no
+ * path.
+ */
 final class PathHealth {
     private static final int SUSPECT_AFTER_PROBES = 2;
     private static final int DOWN_AFTER_PROBES = 4;

@@ -20,7 +20,6 @@ public final class PathTable {
     /** Traffic to further nodes stays on a relay. */
     private static final int MAX_DEMANDED_PEERS = 512;
 
-    /** Sends a probe to a peer through one interface. */
     @FunctionalInterface
     public interface Sender {
         void send(int peer, Link link, Probe probe);
@@ -48,7 +47,7 @@ public final class PathTable {
         probed.values().forEach(paths -> paths.retain(next));
     }
 
-    /** Spares the probes that no interface of this machine could send in one piece. */
+    /** Limits MTU probes to the size that this machine can send unfragmented. */
     public synchronized void limitMtu(int ceiling) {
         mtuCeiling = Math.max(MtuSearch.BASE, ceiling);
     }
@@ -102,7 +101,7 @@ public final class PathTable {
                 || anyDemandMicros.containsKey(peer.address().first());
     }
 
-    /** Returns the paths to a peer, starting with the direct one. The list is empty until the peer is probed. */
+    /** Returns the paths to a peer, starting with the direct one, or none while it is not probed. */
     public synchronized List<PathReport> paths(Grant peer) {
         PeerPaths paths = probed.get(peer.address().first());
         return paths == null
@@ -114,7 +113,9 @@ public final class PathTable {
         return paths(peer).stream().filter(PathReport::selected).findFirst();
     }
 
-    /** Returns the interface for peers without a selected path. Nodes prefer different relays, which spreads the load. */
+    /**
+     * Returns the interface for peers without a selected path. Nodes prefer different relays, which spreads the load.
+     */
     public synchronized Link fallback() {
         List<Link> relays =
                 new ArrayList<>(topology.links().subList(1, topology.links().size()));

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the paths to one peer and selects one. A stable direct path always wins. Otherwise the selection changes only when its path
- * is down and another one replies, so the routes stay as they are if the peer's mesh process stops.
+ * Probes the paths to one peer and selects one. A stable direct path always wins. Otherwise the selection changes only
+ * when its path is down and another one replies, so the routes stay as they are if the peer's mesh process stops.
  */
 final class PeerPaths {
     static final int STANDBY_EVERY_ROUNDS = 4;

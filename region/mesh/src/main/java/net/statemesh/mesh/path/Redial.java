@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when to restart a WireGuard session that receives nothing, and at which endpoint.
  *
- * <p>WireGuard alone waits 15 seconds before it doubts a session, tries only one endpoint, and rejects a peer whose clock went
- * backwards. Removing the peer and adding it again solves all three. When both ends do this, their handshakes open their NATs.
+ * <p>WireGuard alone waits 15 seconds before it doubts a session, tries only one endpoint, and rejects a peer whose
+ * clock went backwards. Removing the peer and adding it again solves all three. When both ends do this, their
+ * handshakes open their NATs.
  */
 public final class Redial {
     private static final int MILLIS_PER_SECOND = 1_000;
@@ -29,7 +30,9 @@ public final class Redial {
         extraSeconds = yields ? 1 : 0;
     }
 
-    /** Is called once a second with the session's state. Returns an endpoint if the session is to be restarted there. */
+    /**
+     * Is called once a second with the session's state. Returns an endpoint if the session is to be restarted there.
+     */
     public Optional<Endpoint> poll(
             @Nullable Endpoint current, long received, List<Endpoint> candidates, long probeIntervalMillis) {
         candidates.stream()

@@ -33,7 +33,10 @@ public record Topology(
 
     private static final int MAX_EAGER_PEERS = 16;
 
-    /** Grants outside the configured ranges are ignored, so that the zone cannot attract the traffic of an operator's network. */
+    /**
+     * Grants outside the configured ranges are ignored, so that the zone cannot attract the traffic of an operator's
+     * network.
+     */
     public static Topology of(MeshConfig config, Membership membership, Keyring keyring) {
         Predicate<Grant> inRange = grant -> grant.ranges().stream().allMatch(config::covers);
         Grant self = membership
@@ -74,7 +77,9 @@ public record Topology(
         return links.stream().filter(link -> link.pathId() == pathId).findFirst();
     }
 
-    /** Returns the relay that is the only WireGuard peer of an interface, or nothing if every member is a peer of it. */
+    /**
+     * Returns the relay that is the only WireGuard peer of an interface, or nothing if every member is a peer of it.
+     */
     public Optional<Grant> upstream(Link link) {
         return Optional.ofNullable(link.relay()).filter(relay -> !relay.equals(self));
     }
@@ -83,7 +88,10 @@ public record Topology(
         return upstream(link).<Collection<Grant>>map(List::of).orElse(peers.values());
     }
 
-    /** A relay has already checked the source of each packet, and so may send from any address of the zone. */
+    /**
+     * A relay has already checked each packet's source, so it may send from the whole zone. If {@link #gateway} is
+     * present, it and the relays may send from any address.
+     */
     public Set<Ipv4Range> allowedSources(Link link, Grant peer) {
         Set<Ipv4Range> allowed = new HashSet<>(upstream(link).isPresent() ? config.ranges() : peer.ranges());
         if (gateway()
@@ -94,7 +102,7 @@ public record Topology(
         return Set.copyOf(allowed);
     }
 
-    /** Returns the peer that forwards the packets of other zones, and so may send from addresses outside this one. */
+    /** Returns the peer that forwards the packets of other zones. It must be a relay, and is never this machine. */
     public Optional<Grant> gateway() {
         return links.stream()
                 .flatMap(link -> upstream(link).stream())
@@ -107,7 +115,10 @@ public record Topology(
         return !isControl() && peers.size() > MAX_EAGER_PEERS;
     }
 
-    /** The interval to and from a control machine grows by a millisecond for each member, which bounds that machine's load. */
+    /**
+     * The interval to and from a control machine is a millisecond per peer, within the limits, which bounds that
+     * machine's load.
+     */
     public long probeIntervalMillis(Grant peer) {
         boolean control = isControl() || peer.role() == MemberRole.CONTROL;
         return Math.clamp(control ? peers.size() : 0, MIN_PROBE_INTERVAL_MILLIS, MAX_PROBE_INTERVAL_MILLIS);

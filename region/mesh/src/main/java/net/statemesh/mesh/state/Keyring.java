@@ -10,8 +10,8 @@ import net.statemesh.mesh.membership.WireGuardKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
 
 /**
- * A member's private keys, newest first. The member uses the one that its grant names, and asks the zone to grant the newest.
- * Earlier keys remain so that a zone restored from a backup still recognizes the member.
+ * A member's private keys, newest first. The member uses the one that its grant names, and asks the zone to grant the
+ * newest. Earlier keys remain so that a zone restored from a backup still recognizes the member.
  *
  * @param createdEpochSeconds when the newest key was generated
  */

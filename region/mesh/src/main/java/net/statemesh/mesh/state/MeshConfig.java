@@ -11,7 +11,8 @@ import net.statemesh.mesh.membership.ZoneKey;
  * What a machine learns when it joins.
  *
  * @param meshRange the addresses of all members
- * @param podRange the addresses of all pods of the zone; the mesh routes nothing outside the two ranges
+ * @param podRange the addresses of all pods of the zone; beyond the two ranges, the mesh routes only pod traffic to
+ *     other zones
  * @param controlEndpoints the first control machines to contact; the membership names the others
  * @param port the first of the ports that this machine binds
  */
@@ -42,7 +43,7 @@ public record MeshConfig(
         controlEndpoints = List.copyOf(controlEndpoints);
     }
 
-    /** Returns everything that is routed through the mesh, as disjoint ranges. */
+    /** Returns the mesh and pod addresses as disjoint ranges. */
     public List<Ipv4Range> ranges() {
         if (meshRange.overlaps(podRange)) {
             return List.of(meshRange.contains(podRange) ? meshRange : podRange);

@@ -41,7 +41,10 @@ public record MeshFolder(Path path) {
         return keyring().newest();
     }
 
-    /** Takes effect when the mesh starts. The state of a different zone is discarded, because its versions do not apply. */
+    /**
+     * Takes effect when the mesh starts. A different zone's membership and endpoints are discarded, because its
+     * versions do not apply. The keys remain.
+     */
     public void configure(MeshConfig config) throws IOException {
         if (read(CONFIG, MeshConfig.class)
                 .filter(old -> !old.zoneKey().equals(config.zoneKey()))

@@ -32,7 +32,6 @@ public final class ControlSocket implements AutoCloseable {
      */
     public record Request(String probe, boolean rotateKey) {}
 
-    /** Executes a request. */
     @FunctionalInterface
     public interface Handler {
         MeshStatus handle(Request request) throws IOException;

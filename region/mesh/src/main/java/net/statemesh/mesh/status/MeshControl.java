@@ -17,7 +17,10 @@ import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.state.MeshErrors;
 import net.statemesh.mesh.state.MeshFolder;
 
-/** The client of the mesh process that owns a folder. Failures are {@link StateMeshException}s with the codes of {@link MeshErrors}. */
+/**
+ * The client of the mesh process that owns a folder. Failures are {@link StateMeshException}s with the codes of
+ * {@link MeshErrors}.
+ */
 public record MeshControl(MeshFolder folder) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final long RESPONSE_TIMEOUT_SECONDS = 20;
@@ -61,7 +64,7 @@ public record MeshControl(MeshFolder folder) {
                 nameOrAddress);
     }
 
-    /** Generates a WireGuard key, and waits until the zone has granted it. */
+    /** Generates a WireGuard key unless one is pending, and waits until the zone has granted it. */
     public MeshStatus rotateKey(Duration timeout) {
         request(new ControlSocket.Request("", true));
         MeshStatus status = poll(timeout, current -> !current.rotationPending());
