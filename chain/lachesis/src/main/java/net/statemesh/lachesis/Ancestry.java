@@ -11,7 +11,7 @@ import java.util.Arrays;
  * event identifies, and after one, none of them count. Event numbers grow along a chain, so clocks merge by taking the
  * maximum, except for known forkers. {@link #CHEATER} is the largest value, so it survives every merge.
  *
- * <p>Each accepted event's clock must be appended once, in DAG order. It is not thread-safe.
+ * <p>Each accepted event's clock must be appended once, in DAG order. Not thread-safe.
  */
 final class Ancestry {
     static final int CHEATER = Integer.MAX_VALUE;

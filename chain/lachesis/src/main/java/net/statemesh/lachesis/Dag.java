@@ -5,11 +5,10 @@ import java.util.Arrays;
 
 /**
  * The events of one epoch, stored in parallel arrays. Events are numbered from 1 in order of arrival, so parents have
- * lower numbers than children.
+ * lower numbers than children. The class validates nothing and is not thread-safe.
  *
  * <p>An honest creator's events form one chain of self-parents. A fork opens a <em>branch</em>: a chain that continues
  * from an event of an older branch, its origin, or has no origin. A <em>forker</em> is a creator with several branches.
- * It validates nothing and is not thread-safe.
  */
 final class Dag {
     static final int NONE = 0;

@@ -12,7 +12,7 @@ import java.util.List;
  * @param creator validator ID, 0 to 2^32 - 1
  * @param lamport 1 + the highest of the parents' Lamport times
  * @param parents the self-parent first if seq &gt; 1, then events of other creators
- * @param frame the declared frame; see {@link Lachesis#build}
+ * @param frame from the self-parent's up to the highest that the event reaches; 1 without a self-parent
  */
 public record Event(EventId id, int epoch, int seq, long creator, int lamport, List<EventId> parents, int frame) {
     /** The maximum epoch, seq, Lamport time and frame. */

@@ -10,11 +10,10 @@ import java.util.List;
  * The roots of each frame and, for each root, the first event of each validator that observes it ("lowest after").
  *
  * <p>A root is registered in every frame after its self-parent's, up to its own. Roots are numbered from 1 in order of
- * arrival. A first observer is an event number or {@link #UNOBSERVED}. It is not updated for forkers, because different
- * events see different branches of them.
+ * arrival. A first observer is an event number or {@link #UNOBSERVED}. Events of known forkers are not recorded as
+ * observers, because different events see different branches of them.
  *
- * <p>Every event added to the DAG goes to {@link #observe}, after {@link #register} if it is a root. It is not
- * thread-safe.
+ * <p>Every event added to the DAG goes to {@link #observe}, after {@link #register} if it is a root. Not thread-safe.
  */
 final class Frames {
     static final int UNOBSERVED = Integer.MAX_VALUE;

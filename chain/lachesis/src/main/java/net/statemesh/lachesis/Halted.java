@@ -4,12 +4,12 @@ package net.statemesh.lachesis;
 import java.util.List;
 
 /**
- * Consensus has halted because a third or more of the weight is proven Byzantine. Nothing more is decided, and every
- * later call returns the same evidence. Operators must choose new validators.
+ * Consensus has halted because a third or more of the weight is proven Byzantine. Nothing more is decided, and
+ * processing or building an event returns the same evidence. Operators must choose new validators.
  *
- * @param cheaters validators with known forks, in canonical order
+ * @param cheaters validators with known forks, in canonical order; they need not exceed the tolerated weight
  * @param toleratedWeight the highest weight of cheaters under which consensus is safe
- * @param blocks the blocks that the same event decided before the halt
+ * @param blocks the blocks that the same event decided before the halt; empty in later results
  */
 public record Halted(Proof proof, List<Long> cheaters, int cheatersWeight, int toleratedWeight, List<Block> blocks)
         implements Processed, Built {
@@ -22,7 +22,6 @@ public record Halted(Proof proof, List<Long> cheaters, int cheatersWeight, int t
         return new Halted(proof, cheaters, cheatersWeight, toleratedWeight, List.of());
     }
 
-    /** The kind of evidence. */
     public enum Proof {
         /** The validators that forked exceed the tolerated weight. */
         FORKS,

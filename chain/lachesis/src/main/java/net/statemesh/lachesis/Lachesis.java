@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's instance of Lachesis consensus. Events must arrive after their parents. All nodes that process the same
- * DAG, in any such order, decide the same blocks.
+ * One node's instance of Lachesis consensus. Events must arrive after their parents. While less than a third of the
+ * weight is Byzantine, all nodes that process the same DAG, in any such order, decide the same blocks.
  *
  * <p>It is a state machine without clocks, threads or I/O, and is not thread-safe. Memory grows with the events of the
  * current epoch and is released when the epoch is sealed.
@@ -165,8 +165,8 @@ public final class Lachesis {
     }
 
     /**
-     * Returns, per validator, the highest seq that any of these known events observes. An event that observes a fork
-     * counts 0.
+     * Returns, per validator, the highest seq that any of these known events observes. An event that observes a
+     * validator's fork contributes 0 for that validator.
      */
     public Map<Long, Integer> eventsObservedBy(List<EventId> events) {
         Map<Long, Integer> counts = new HashMap<>();

@@ -4,7 +4,8 @@ package net.statemesh.lachesis;
 import java.util.List;
 
 /**
- * The event violates a rule, and the state is unchanged. An early event must be offered again.
+ * The event violates a rule, and the state is unchanged. An event with unknown parents or a future epoch is not
+ * buffered, and must be offered again.
  *
  * @param detail what was found and what would be accepted
  * @param events the events concerned; for {@link Rule#PARENTS_KNOWN}, the missing parents

@@ -6,13 +6,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * Serializes the events of the current epoch, from which a {@link Lachesis} can be rebuilt. Equal histories give equal bytes.
+ * Serializes the events of the current epoch, from which a {@link Lachesis} can be rebuilt. Equal histories give equal
+ * bytes.
  *
  * <pre>
  *  u32 magic, u16 version, u32 epoch, u64 number of the last block before the epoch
  *  u32 validators: { u32 id, u32 weight } in canonical order
- *  u32 events:     { 32 bytes id, creator index, frames above the self-parent, parents: { how many events ago } } in order of arrival,
- *                  where numbers without a size are LEB128
+ *  u32 events:     { 32 bytes id, creator index, frames above the self-parent, parents: { how many events ago } }
+ *                  in order of arrival, where numbers without a size are LEB128
  *  32 bytes SHA-256 of everything before
  * </pre>
  */
