@@ -8,7 +8,9 @@ public enum Backend {
      * {@link #HYBRID}.
      */
     NATIVE("native (C and libgmp)"),
-    /** Euclid's algorithm in Java; multiplication and division in libgmp.so.10 through the foreign function interface. */
+    /**
+     * Euclid's algorithm in Java; multiplication and division in libgmp.so.10 through the foreign function interface.
+     */
     HYBRID("hybrid (Java and libgmp)"),
     JAVA("pure Java");
 

@@ -35,7 +35,10 @@ record Challenge(int number, BigInteger prime) {
         return Optional.empty();
     }
 
-    /** Returns the given candidate, or empty if it is composite or the number is too large. The number is never negative. */
+    /**
+     * Returns the given candidate, or empty if it is composite or the number is too large. The number is never
+     * negative.
+     */
     static Optional<Challenge> of(Statement statement, byte[] input, byte[] output, int number) {
         if (number >= CANDIDATES) {
             return Optional.empty();
@@ -58,7 +61,9 @@ record Challenge(int number, BigInteger prime) {
         return sha256.digest();
     }
 
-    /** The first 33 bytes of SHA-256(transcript | u32 2i) | SHA-256(transcript | u32 2i + 1), top and bottom bit set. */
+    /**
+     * The first 33 bytes of SHA-256(transcript | u32 2i) | SHA-256(transcript | u32 2i + 1), top and bottom bit set.
+     */
     private static BigInteger candidate(MessageDigest sha256, byte[] transcript, int i) {
         byte[] bytes = new byte[BITS / Byte.SIZE];
         byte[] first = block(sha256, transcript, 2 * i);

@@ -46,7 +46,7 @@ public final class Evaluation {
     }
 
     /**
-     * Resumes from a checkpoint, with any backend.
+     * Resumes from a checkpoint, with any backend. A forged one can pass, so callers must verify the resulting proof.
      *
      * @throws CheckpointException if the bytes are corrupt or belong to another statement
      */

@@ -12,7 +12,10 @@ public record Form(BigInteger a, BigInteger b, BigInteger c) {
         return b.multiply(b).subtract(a.multiply(c).shiftLeft(2));
     }
 
-    /** Returns whether -a &lt; b &lt;= a &lt;= c, with b &gt;= 0 if a = c. Each class has one such form. */
+    /**
+     * Returns whether -a &lt; b &lt;= a &lt;= c, with b &gt;= 0 if a = c. Each class of positive definite forms has
+     * exactly one such form.
+     */
     public boolean isReduced() {
         int ends = a.compareTo(c);
         return a.signum() > 0

@@ -93,7 +93,10 @@ final class JavaLimbs implements LimbArithmetic {
         }
     }
 
-    /** floor((2^128 - 1) / top) - 2^64 for top &gt;= 2^63. Source: Möller and Granlund, "Improved division by invariant integers" (2011). */
+    /**
+     * floor((2^128 - 1) / top) - 2^64 for top &gt;= 2^63. Source: Möller and Granlund, "Improved division by invariant
+     * integers" (2011).
+     */
     private static long reciprocal(long top) {
         return divideTwoByOne(~top, -1L, top);
     }

@@ -32,7 +32,11 @@ final class Nudupl {
         w = new Register(capacityLimbs);
     }
 
-    /** f = f², reduced. f must be a reduced form of the discriminant. Not thread-safe. */
+    /**
+     * f = f², reduced. f must be a reduced form of the discriminant. Not thread-safe.
+     *
+     * @throws CompositeDiscriminantException if a and b have a common factor
+     */
     void square(MutableForm f) {
         euclid.extended(f.a, f.b);
         if (!euclid.x.isOne()) {

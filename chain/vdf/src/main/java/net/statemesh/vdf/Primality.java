@@ -4,8 +4,8 @@ package net.statemesh.vdf;
 import java.math.BigInteger;
 
 /**
- * A deterministic primality test, because provers and verifiers must agree. It runs trial division, Miller-Rabin with
- * fixed bases, and a strong Lucas test. This includes Baillie-PSW, which no known composite passes.
+ * A probable-prime test without randomness, because provers and verifiers must agree. It runs trial division,
+ * Miller-Rabin with fixed bases, and a strong Lucas test. This includes Baillie-PSW, which no known composite passes.
  *
  * <p>Source: Baillie and Wagstaff, "Lucas pseudoprimes" (1980); Crandall and Pomerance, "Prime Numbers", algorithms
  * 3.5.2, 3.6.7 and 3.6.9.

@@ -11,7 +11,9 @@ import java.util.Arrays;
 final class SignedWindows {
     private SignedWindows() {}
 
-    /** Digits of n &gt;= 0, lowest first, without leading zeros. Source: Hankerson, Menezes, Vanstone, algorithm 3.35. */
+    /**
+     * Digits of n &gt;= 0, lowest first, without leading zeros. Source: Hankerson, Menezes, Vanstone, algorithm 3.35.
+     */
     static byte[] digits(BigInteger n, int width) {
         byte[] digits = new byte[n.bitLength() + 1];
         int carry = 0;

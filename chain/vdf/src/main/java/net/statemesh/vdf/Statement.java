@@ -8,7 +8,8 @@ import java.util.Arrays;
 /**
  * The claim that the holder of {@code key} knows y = input^(2^squarings) in the class group of {@code discriminant}.
  *
- * <p>The proof is bound to the key, so a copied proof is invalid for another key. The key is opaque to this module.
+ * <p>The proof is bound to the key, so a copied proof is invalid for another key, but y does not depend on the key. The
+ * key is opaque to this module.
  */
 public final class Statement {
     /** This many squarings take months on one core. */

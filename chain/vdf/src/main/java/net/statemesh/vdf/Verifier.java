@@ -20,7 +20,7 @@ public final class Verifier {
     private final MutableForm pi;
     private final MutableForm product;
 
-    /** Uses the fastest available backend. */
+    /** Uses libgmp if it is available, and pure Java otherwise. */
     public Verifier(Discriminant discriminant) {
         this(new ClassGroup(discriminant, Backend.fastestForVerifying()));
     }
@@ -36,8 +36,9 @@ public final class Verifier {
     }
 
     /**
-     * Returns whether the bytes are a canonical, valid proof of the statement. It never throws, and returns false for a
-     * statement over another discriminant.
+     * Returns whether the bytes are a canonically encoded, valid proof of the statement. It never throws, and returns
+     * false for a statement over another discriminant. A statement has one y but a valid proof for each prime challenge
+     * candidate, so the bytes are not unique.
      */
     public boolean verify(Statement statement, byte[] proof) {
         if (!statement.discriminant().equals(group.discriminant()) || !Proof.matchesHeader(statement, proof)) {
