@@ -16,7 +16,7 @@ public record G1Point(Fp x, Fp y, Fp z) {
 
     public static final G1Point INFINITY = new G1Point(Fp.ONE, Fp.ONE, Fp.ZERO);
 
-    /** Returns the point, or empty if it is not on the curve. (0, 0) means infinity. */
+    /** Returns the point, or empty if a coordinate is not below p or it is not on the curve. (0, 0) means infinity. */
     public static Optional<G1Point> of(Word x, Word y) {
         BigInteger xNumber = x.toBigInteger();
         BigInteger yNumber = y.toBigInteger();

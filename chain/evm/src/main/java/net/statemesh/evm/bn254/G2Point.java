@@ -17,8 +17,8 @@ public record G2Point(Fp2 x, Fp2 y, Fp2 z) {
     public static final G2Point INFINITY = new G2Point(Fp2.ONE, Fp2.ONE, Fp2.ZERO);
 
     /**
-     * Returns the point with x = x0 + x1 i and y = y0 + y1 i, or empty if it is not in the curve's prime-order
-     * subgroup. All zeros mean infinity.
+     * Returns the point with x = x0 + x1 i and y = y0 + y1 i, or empty if a value is not below p or it is not in the
+     * curve's prime-order subgroup. All zeros mean infinity.
      */
     public static Optional<G2Point> of(Word x0, Word x1, Word y0, Word y1) {
         for (Word each : new Word[] {x0, x1, y0, y1}) {

@@ -5,8 +5,8 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * The optimal ate pairing. Source: Vercauteren, "Optimal pairings" (2008); the final exponentiation of Scott, Benger, Charlemagne, Dominguez
- * Perez and Kachisa (2009).
+ * The optimal ate pairing. Source: Vercauteren, "Optimal pairings" (2008); the final exponentiation of Scott, Benger,
+ * Charlemagne, Dominguez Perez and Kachisa (2009).
  */
 public final class Pairing {
     /** The parameter of the Barreto-Naehrig curve. */

@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import net.statemesh.evm.type.Word;
 
 /**
- * Keccak-256 as submitted to the SHA-3 competition (padding byte 0x01), the hash of Ethereum. Source: Bertoni, Daemen, Peeters, Van Assche,
- * "The Keccak reference", version 3.0 (2011).
+ * Keccak-256 as submitted to the SHA-3 competition (padding byte 0x01), the hash of Ethereum. Source: Bertoni, Daemen,
+ * Peeters, Van Assche, "The Keccak reference", version 3.0 (2011).
  */
 public final class Keccak256 {
     /** The hash of the empty input. */

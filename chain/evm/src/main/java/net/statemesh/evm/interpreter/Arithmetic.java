@@ -4,9 +4,9 @@ package net.statemesh.evm.interpreter;
 import java.util.Arrays;
 
 /**
- * Implements addition, multiplication and exponentiation modulo 2^256 on the stack. The top item starts at index
- * {@code t}, and the result replaces the second item at {@code t - 4}. An item is four limbs, least significant first.
- * The caller checks the stack and charges all gas.
+ * Implements ADD, SUB, MUL and EXP modulo 2^256 on the stack. The top item starts at index {@code t}, and the result
+ * replaces the second item at {@code t - 4}. An item is four limbs, least significant first. The caller checks the
+ * stack and charges all gas.
  */
 final class Arithmetic {
     private Arithmetic() {}

@@ -18,8 +18,8 @@ final class Calls {
     private Calls() {}
 
     /**
-     * Returns CALLED if the callee's frame is ready, DONE if the call has already finished, or HALTED if the caller
-     * fails.
+     * Starts a call or creation. Returns CALLED if the callee's frame is ready, DONE if the call has already succeeded
+     * or failed, or HALTED if the caller fails.
      */
     static Exit begin(Frame f, int opcode) {
         return switch (opcode) {
@@ -172,7 +172,7 @@ final class Calls {
         f.push(exit == Exit.DONE ? Word.ONE : Word.ZERO);
     }
 
-    /** Fails a call before it starts, and returns its gas to the caller. */
+    /** Fails a call or creation before its code runs, and returns {@code gas} to the caller. */
     static Exit refused(Frame f, long gas) {
         f.gas += gas;
         f.returnData = Frame.NO_BYTES;

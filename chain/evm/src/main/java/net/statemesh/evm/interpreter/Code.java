@@ -30,7 +30,10 @@ final class Code {
     final Fork fork;
     /** One bit per code byte, set at valid jump destinations. */
     final long[] jumpDestinations;
-    /** At index pc + 1, the charge of the block that begins at or after the instruction at pc. */
+    /**
+     * The charges by block. The first block is at index 0. A block that begins with a JUMPDEST at pc, or follows
+     * another instruction at pc, is at pc + 1.
+     */
     final long[] charges;
     /** How often the interpreter has entered each block, indexed like {@link #charges}. */
     final int[] runs;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An LRU cache of analyzed code by code hash. If it has a translator, it submits hot code for translation to JVM
- * bytecode. Not thread-safe, but translations may run on another thread.
+ * bytecode. Init code is never cached or translated. Not thread-safe, but translations may run on another thread.
  */
 public final class CodeCache {
     private static final float LOAD_FACTOR = 0.75f;

@@ -11,7 +11,7 @@ import net.statemesh.evm.type.Word;
 
 /**
  * Implements CREATE, CREATE2 and transactions without a recipient. It prepares the frame; {@link Machine} runs the init
- * code and then calls {@link #deposit}.
+ * code and, if that succeeds, calls {@link #deposit}.
  */
 public final class Creations {
     private static final int RESERVED_FIRST_BYTE = 0xef;

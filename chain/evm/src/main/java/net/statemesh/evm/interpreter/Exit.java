@@ -3,7 +3,7 @@ package net.statemesh.evm.interpreter;
 
 /** The reason why the interpreter left a frame. */
 enum Exit {
-    /** STOP, RETURN or SELFDESTRUCT. */
+    /** STOP, RETURN or SELFDESTRUCT. From {@link Calls#begin}, it means that the caller continues at once. */
     DONE,
     REVERTED,
     HALTED,

@@ -116,7 +116,7 @@ final class Frame {
         charges = isTraced ? new long[code.charges.length] : translated == null ? code.charges : translated.charges;
     }
 
-    /** Saves the interpreter's registers in the frame. */
+    /** Saves the interpreter's registers in the frame, and counts the interpreted gas. */
     void suspend(int pc, int sp, long gas) {
         code.interpretedGas += meteredFrom - gas;
         this.pc = pc;

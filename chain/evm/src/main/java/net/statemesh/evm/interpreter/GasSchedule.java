@@ -27,7 +27,10 @@ public final class GasSchedule {
 
     public static final long AUTHORIZATION_REFUND = 12_500;
 
-    /** EIP-2929: the warm cost is part of the static gas. A first access also pays the difference to the cold cost. */
+    /**
+     * EIP-2929: the warm cost is part of the static gas, and a first access adds the difference to the cold cost.
+     * SSTORE and SELFDESTRUCT add the whole cold cost.
+     */
     static final long WARM_ACCESS = 100;
 
     static final long COLD_ACCOUNT = 2_600;

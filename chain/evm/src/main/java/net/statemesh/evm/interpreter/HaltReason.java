@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.evm.interpreter;
 
-/** The reason why a call failed and was reverted. All but the last four also consume its gas. */
+/**
+ * The reason why a call failed and was reverted. All but the last four also consume its gas. The interpreter never
+ * reports {@link #CALL_TOO_DEEP} or {@link #NONCE_OVERFLOW}; such calls only push 0.
+ */
 public enum HaltReason {
     OUT_OF_GAS("out of gas"),
     STACK_UNDERFLOW("stack underflow"),

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The dispatch loop, which executes the instructions of one frame.
  *
- * <p>The loop checks and charges static gas and stack bounds once per basic block (see {@link Code}). This is exact,
- * because any failure consumes all gas and reverts the frame. Instructions charge only their dynamic gas, and negative
- * gas signals failure. With a step tracer, block charges are zero and {@link InstructionSteps} charges each
- * instruction.
+ * <p>The loop checks and charges static gas and stack bounds once per basic block (see {@link Code}). This can change
+ * only the reported halt reason, because any exceptional halt consumes all gas and reverts the frame. Instructions
+ * charge only their dynamic gas, and negative gas signals failure. With a step tracer, block charges are zero and
+ * {@link InstructionSteps} charges each instruction.
  *
  * <p>The loop never recurses. For a call, it saves pc, sp and gas in the frame and returns to {@link Machine}. A
  * translated block is marked by a charge that always fails the check, so detecting one costs nothing extra.

@@ -52,7 +52,6 @@ final class StackInstructions {
         };
     }
 
-    /** Runs arithmetic instructions. */
     static long calculate(Frame f, int opcode, long[] s, int t, long gas) {
         Division division = f.machine.division();
         switch (opcode) {

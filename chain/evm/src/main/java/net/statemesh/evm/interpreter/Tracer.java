@@ -52,7 +52,10 @@ public interface Tracer {
 
     void step(Step step);
 
-    /** Called when a call starts. {@code callerGas} is the gas that the caller retains, or 0 for the outermost call. */
+    /**
+     * Called when a call starts, except beyond the depth limit or for a creation without the funds or nonce.
+     * {@code callerGas} is the gas that the caller retains, or 0 for the outermost call.
+     */
     void enter(Call call, long callerGas);
 
     /** Called when the innermost call finishes. {@code halt} is null on success. */

@@ -10,6 +10,6 @@ package net.statemesh.evm.interpreter;
  */
 public record TranslationRule(long gasPerByte, int blockRuns) {
     public static final TranslationRule WHEN_HOT = new TranslationRule(2_000, 16);
-    /** Translates all code before its first run, for tests. */
+    /** Submits code for translation as soon as it is cached, for tests. */
     public static final TranslationRule AT_ONCE = new TranslationRule(0, 0);
 }

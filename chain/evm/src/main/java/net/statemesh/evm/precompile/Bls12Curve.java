@@ -11,7 +11,10 @@ import java.util.Optional;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
-/** Addresses 0x0b to 0x11 (EIP-2537): operations on BLS12-381. Input of the wrong length, or with an invalid point, fails the call. */
+/**
+ * Addresses 0x0b to 0x11 (EIP-2537): operations on BLS12-381. Input of the wrong length, or with an invalid point,
+ * fails the call.
+ */
 final class Bls12Curve {
     private Bls12Curve() {}
 

@@ -8,8 +8,8 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * Signer recovery at address 1. Input: hash, v (27 or 28), r, s. Output: the address as a word, or empty for an invalid
- * signature.
+ * Signer recovery at address 1. Input: hash, v (27 or 28), r, s. Output: the address as a word. With an invalid
+ * signature, the call succeeds with no output.
  */
 final class EcRecover implements Precompile {
     private static final long GAS = 3_000;

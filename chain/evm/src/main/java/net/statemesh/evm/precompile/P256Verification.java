@@ -11,7 +11,10 @@ import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.math.ec.ECPoint;
 
-/** Address 0x100 (EIP-7951) verifies an ECDSA signature on P-256. Input: hash, r, s, and the key's x and y. Output: the word 1, or nothing. */
+/**
+ * Address 0x100 (EIP-7951) verifies an ECDSA signature on P-256. Input: hash, r, s, and the key's x and y. Output: the
+ * word 1. With invalid input, the call succeeds with no output.
+ */
 final class P256Verification implements Precompile {
     private static final long GAS = 6_900;
     private static final int INPUT_BYTES = 5 * Word.BYTES;

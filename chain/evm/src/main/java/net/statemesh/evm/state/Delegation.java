@@ -20,7 +20,9 @@ public final class Delegation {
                 : null;
     }
 
-    /** Returns the code that delegates to {@code target}. The zero address clears a delegation, so its code is empty. */
+    /**
+     * Returns the code that delegates to {@code target}. The zero address clears a delegation, so its code is empty.
+     */
     public static Bytes to(Address target) {
         if (target.equals(Address.ZERO)) {
             return Bytes.EMPTY;

@@ -91,7 +91,6 @@ public final class InMemoryWorldState implements WorldState {
         return entry == null ? Map.of() : Map.copyOf(entry.storage);
     }
 
-    /** Returns the state root. */
     public Word root() {
         for (Address address : changedAccounts) {
             byte[] key = Keccak256.hash(address.toBytes()).toBytes();

@@ -7,7 +7,8 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
 /**
- * An account's signed permission to run the code of a contract as its own (EIP-7702). An invalid one is skipped, and its transaction stays valid.
+ * An account's signed permission to run the code of a contract as its own (EIP-7702). An invalid one is skipped, and
+ * its transaction stays valid.
  *
  * @param chainId zero for every chain
  * @param address the contract, or the zero address to clear the delegation

@@ -2,8 +2,8 @@
 package net.statemesh.evm.transaction;
 
 /**
- * Thrown for a transaction that a block must not contain. The message names the field, its value and the accepted
- * values.
+ * Thrown for a transaction that the current block must not contain. With some reasons, such as a future nonce, a later
+ * block may.
  */
 public final class InvalidTransactionException extends Exception {
     private final Rejection rejection;

@@ -31,7 +31,7 @@ public final class SenderChecks {
         this.recovery = recovery;
     }
 
-    /** Validates the transaction and returns its sender. */
+    /** Returns the sender after the checks that hold in every fork. It does not call {@link #checkFork}. */
     public Address sender(Transaction transaction) throws InvalidTransactionException {
         checkChain(transaction);
         checkFees(transaction);
@@ -46,7 +46,9 @@ public final class SenderChecks {
                         rejected(Rejection.INVALID_SIGNATURE, "no public key can be recovered from the signature"));
     }
 
-    /** Returns the account that signed an authorization, or nothing if the authorization cannot be valid on this chain. */
+    /**
+     * Returns the account that signed an authorization, or nothing if the authorization cannot be valid on this chain.
+     */
     public Optional<Address> authority(Authorization authorization) {
         boolean isForChain =
                 authorization.chainId().isZero() || authorization.chainId().equals(Word.of(chainId));
@@ -60,7 +62,7 @@ public final class SenderChecks {
                 authorization.signingHash(), authorization.yParity(), authorization.r(), authorization.s());
     }
 
-    /** Makes the checks that depend on the fork. {@link #sender} makes those that hold in every fork. */
+    /** Makes the checks that depend on the fork. The executor calls it for every transaction. */
     public static void checkFork(Transaction transaction, Fork fork) throws InvalidTransactionException {
         if (!transaction.type().isPartOf(fork)) {
             throw rejected(

@@ -10,7 +10,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 
 /**
- * A signed transaction, which may be invalid until it has passed {@link SenderChecks}.
+ * A transaction, which is not validated on construction. {@link SenderChecks} and the executor validate it.
  *
  * @param chainId empty for legacy transactions without EIP-155
  * @param nonce unsigned

@@ -114,7 +114,10 @@ public final class TransactionReader {
                 hash);
     }
 
-    /** EIP-1559; a blob transaction (EIP-4844) has two fields more before its signature, and a set-code transaction (EIP-7702) has one. */
+    /**
+     * EIP-1559; a blob transaction (EIP-4844) has two fields more before its signature, and a set-code transaction
+     * (EIP-7702) has one.
+     */
     private static Transaction dynamicFee(TransactionType type, byte[] bytes, int count, Word hash)
             throws InvalidTransactionException {
         TransactionFields f = fields(bytes, 1, count);

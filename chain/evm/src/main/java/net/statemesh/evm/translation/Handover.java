@@ -4,8 +4,8 @@ package net.statemesh.evm.translation;
 /** The special return values of translated code. */
 public final class Handover {
     /**
-     * Flags a block that lacks gas or stack. The flag stops the dispatch loop, and the interpreter then reports the
-     * reason.
+     * ORed into the number of a block that lacks gas or stack. The flag stops the dispatch loop, and the interpreter
+     * then reports the reason.
      */
     public static final int REFUSED = 1 << 30;
 

@@ -95,7 +95,10 @@ public final class MerkleTrie {
         return node == null ? EMPTY_ROOT : Keccak256.hash(node.encoding());
     }
 
-    /** Returns the nodes on a key's path, which prove its value or absence, as in eth_getProof (EIP-1186). */
+    /**
+     * Returns the nodes on a key's path, except embedded ones, which prove its value or absence, as in eth_getProof
+     * (EIP-1186).
+     */
     public List<Bytes> prove(byte[] key) {
         List<Bytes> proof = new ArrayList<>();
         byte[] path = Nibbles.of(key);

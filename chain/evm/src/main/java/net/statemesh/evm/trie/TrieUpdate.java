@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first pass descends with the sorted entries and gives each child its range. It marks every node that it loads
  * as deleted, and splits or merges nodes as needed. The second pass encodes the changed nodes bottom-up and records
- * them at their new places. Nodes shorter than 32 bytes are embedded in their parents, and untouched subtrees remain
- * references.
+ * them at their new places. Except for the root, nodes shorter than 32 bytes are embedded in their parents. Untouched
+ * subtrees remain references.
  *
  * <p>An update runs on the caller's thread and only reads the source, which must not change meanwhile. The caller
  * stores the result.
