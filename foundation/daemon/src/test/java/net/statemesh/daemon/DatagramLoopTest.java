@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +24,7 @@ class DatagramLoopTest {
     private static final int MAX_DATAGRAM_BYTES = 64;
     private static final int SOCKET_BUFFER_BYTES = 1 << 16;
     private static final int BATCH = 4;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -70,11 +72,28 @@ class DatagramLoopTest {
     }
 
     @Test
-    void closingEndsTheThreadAndTellsTheProtocol() {
+    void closingWaitsForTheThreadAndTellsTheProtocol() throws InterruptedException {
+        Thread closer = Thread.currentThread();
+        AtomicBoolean isChecked = new AtomicBoolean();
+        // The thread stays busy until close() waits, so it outlives a close() that does not wait.
+        loop.ask(() -> {
+            received.add("busy");
+            await().dontCatchUncaughtExceptions()
+                    .until(() -> isChecked.get() || closer.getState() == Thread.State.TIMED_WAITING);
+        });
         loop.start();
+        assertThat(received.take()).isEqualTo("busy");
         assertThat(loop.isRunning()).isTrue();
+
+        long startNanos = System.nanoTime();
         loop.close();
-        // Closing waits for the thread for one second at most.
+        boolean hasTimedOut = System.nanoTime() - startNanos >= CLOSE_TIMEOUT.toNanos();
+        boolean hasEnded = !loop.isRunning();
+        isChecked.set(true);
+
+        assertThat(hasEnded || hasTimedOut)
+                .as("close() returns only after the thread has ended or its timeout has expired")
+                .isTrue();
         await().until(() -> !loop.isRunning());
         assertThat(ended).isTrue();
     }

@@ -15,7 +15,11 @@ abstract class RoutedTest {
 
     @BeforeEach
     final void startRouter() {
-        fixture = new RouterFixture(folder);
+        fixture = new RouterFixture(folder, routerLimits());
+    }
+
+    Limits routerLimits() {
+        return Limits.DEFAULTS;
     }
 
     @AfterEach

@@ -32,6 +32,18 @@ import org.junit.jupiter.api.Test;
 
 /** Certificates, redirects, health, limits of connections, and what survives a restart. */
 class RouterStateTest extends RoutedTest {
+    /** Unlike the other timeouts, this one follows real time, and its default can expire while a thread is paused. */
+    private static final int CONNECT_MILLIS = 60_000;
+
+    @Override
+    Limits routerLimits() {
+        return connectionsPerAddress(Limits.DEFAULTS.maxConnectionsPerAddress());
+    }
+
+    private static Limits connectionsPerAddress(int most) {
+        return new Limits(0, 0, 0, 0, most, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, CONNECT_MILLIS, 0, 0, 0, 0, 0);
+    }
+
     @Test
     void namesBelowTheZoneShareTheWildcardCertificate() throws Exception {
         fixture.route(fixture.backend(Backend.answering("x")).port());
@@ -215,8 +227,7 @@ class RouterStateTest extends RoutedTest {
     @Test
     void connectionsOfOneAddressAreBounded() throws IOException {
         fixture.close();
-        fixture =
-                new RouterFixture(folder, new Limits(0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        fixture = new RouterFixture(folder, connectionsPerAddress(2));
         fixture.route(fixture.backend(Backend.answering("x")).port());
         List<RawClient> accepted = List.of(fixture.connect(), fixture.connect());
 

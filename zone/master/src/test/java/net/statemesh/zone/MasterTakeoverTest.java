@@ -6,20 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import net.statemesh.api.Reason;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.leader.ZoneLease;
+import net.statemesh.zone.plan.leader.LeaseTimes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,9 +45,13 @@ class MasterTakeoverTest {
     private static final String NAME = "shop";
 
     private final Map<String, Set<String>> uidsByName = new ConcurrentHashMap<>();
+    /** For each takeover, the time since the previous leader's last renewal. */
+    private final List<Duration> renewalAges = new CopyOnWriteArrayList<>();
+
     private TestZone zone;
     private RunningMasters masters;
     private SharedIndexInformer<Pod> pods;
+    private SharedIndexInformer<Lease> lease;
 
     @BeforeEach
     void startZoneWithTwoMasters(@TempDir Path folder) {
@@ -48,6 +59,13 @@ class MasterTakeoverTest {
         for (int i = 1; i <= 3; i++) {
             zone.addNode("node-" + i, "8");
         }
+        lease = zone.admin()
+                .leases()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(ZoneLease.NAME)
+                .runnableInformer(0);
+        lease.addEventHandler(ChangeHandler.comparing(this::recordTakeover, _ -> {}));
+        lease.start().toCompletableFuture().join();
         masters = new RunningMasters(zone);
         masters.start();
         masters.start();
@@ -64,6 +82,7 @@ class MasterTakeoverTest {
     @AfterEach
     void stopZone() {
         pods.close();
+        lease.close();
         masters.close();
         zone.close();
     }
@@ -92,8 +111,13 @@ class MasterTakeoverTest {
         await().until(() -> uidsByName.size() >= REPLICAS * (ROUNDS + 1));
         assertThat(uidsByName).as("replicas ever made, seed %d", SEED).hasSize(REPLICAS * (ROUNDS + 1));
         assertThat(uidsByName.values()).allSatisfy(uids -> assertThat(uids).hasSize(1));
-        // A leader that is paused for the two seconds of its Lease is replaced too.
-        assertThat(masters.lease().getSpec().getLeaseTransitions()).isGreaterThanOrEqualTo(ROUNDS + 1);
+        // A paused leader is replaced too, but one that renews its Lease is not.
+        // The first transition acquires the free Lease, and is not a takeover.
+        await().untilAsserted(() ->
+                assertThat(masters.lease().getSpec().getLeaseTransitions()).isEqualTo(renewalAges.size() + 1));
+        assertThat(renewalAges)
+                .hasSizeGreaterThanOrEqualTo(ROUNDS)
+                .allSatisfy(age -> assertThat(age).isGreaterThan(LeaseTimes.DEFAULT.actFor()));
         assertThat(events(Reason.REPLICA_CREATED))
                 .allSatisfy(event -> assertThat(event.getCount()).isEqualTo(1))
                 .extracting(Event::getMessage)
@@ -119,6 +143,16 @@ class MasterTakeoverTest {
         masters.awaitLeader();
         zone.deploy(PROJECT, NAME, MasterFixture.web("shop:1").build());
         awaitServing("shop:1");
+    }
+
+    private void recordTakeover(Lease before, Lease after) {
+        LeaseSpec last = before == null ? null : before.getSpec();
+        if (last != null
+                && last.getHolderIdentity() != null
+                && !last.getHolderIdentity().equals(after.getSpec().getHolderIdentity())) {
+            renewalAges.add(
+                    Duration.between(last.getRenewTime(), after.getSpec().getAcquireTime()));
+        }
     }
 
     private void deploy(String image) {

@@ -55,8 +55,8 @@ class RpcServerTest {
                 server.close();
                 server = new RpcServer(chain.dispatcher, chain, address);
 
+                // This times out if the connection is still open.
                 idle.getInputStream().readAllBytes();
-                assertThat(idle.getInputStream().read()).isNegative();
             }
         }
     }

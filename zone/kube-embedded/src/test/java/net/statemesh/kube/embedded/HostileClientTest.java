@@ -24,10 +24,12 @@ class HostileClientTest {
             POST /api/v1/namespaces HTTP/1.1\r
             Host: x\r
             Content-Type: application/json\r
-            Content-Length: 3000000\r
+            Content-Length: 2800001\r
             \r
             """;
     private static final int PIECE_BYTES = 2_800_000;
+    /** The budget of 32 MiB holds this many bodies. */
+    private static final int FITTING_BODIES = 11;
 
     private static TestZone zone;
 
@@ -53,9 +55,20 @@ class HostileClientTest {
     void bodiesOfKnownClientsShareABudget() throws Exception {
         List<SSLSocket> open = new ArrayList<>();
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < FITTING_BODIES; i++) {
+                open.add(connect(TestZone.ADMIN));
+                sendPart(open.getLast());
+            }
+            // The last body ends first, while the others are still held. Each is read in full and is not valid JSON.
+            for (SSLSocket socket : open.reversed()) {
+                socket.setSoTimeout(30_000);
+                socket.getOutputStream().write(0);
+                assertThat(firstLine(socket)).contains(" 400 ");
+            }
+
             List<Callable<String>> responses = new ArrayList<>();
-            // 32 MiB hold eleven of these. The one that the server reads last is told to come back.
-            for (int i = 0; i < 12; i++) {
+            // With one more, the body that the server reads last is told to come back.
+            for (int i = 0; i < FITTING_BODIES + 1; i++) {
                 SSLSocket socket = connect(TestZone.ADMIN);
                 open.add(socket);
                 sendPart(socket);
@@ -96,7 +109,7 @@ class HostileClientTest {
                 .isEqualTo(422);
     }
 
-    /** Sends a body of which the end is missing. */
+    /** Sends a body without its last byte. */
     private static void sendPart(SSLSocket socket) throws IOException {
         socket.getOutputStream().write(HEAD.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().write(new byte[PIECE_BYTES]);
