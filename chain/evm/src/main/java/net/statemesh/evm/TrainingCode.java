@@ -6,8 +6,8 @@ import net.statemesh.evm.interpreter.Opcode;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * Generates the warm-up contract, which executes every instruction with short and long operands and takes both sides of
- * branches. Without input it loops. Otherwise the input's length selects how it terminates.
+ * Generates the warm-up contract, which executes every instruction, the arithmetic ones also with long operands, and
+ * takes both sides of branches. An input of 1 to 7 bytes selects how it terminates. With any other input it loops.
  */
 final class TrainingCode {
     private static final int CAPACITY_BYTES = 1 << 13;
@@ -109,7 +109,7 @@ final class TrainingCode {
         drop(33 + 16);
     }
 
-    /** Emits calls to the contract itself for every way to terminate, including running out of gas. */
+    /** Emits calls to the contract itself for each selectable termination. SELFDESTRUCT runs out of gas there. */
     private void calls() {
         for (int opcode : CALLS) {
             for (int length = 1; length <= TERMINATORS.length; length++) {

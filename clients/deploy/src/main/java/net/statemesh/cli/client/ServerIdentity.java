@@ -47,7 +47,8 @@ final class ServerIdentity {
     private ServerIdentity() {}
 
     /**
-     * Wraps a context so that it verifies servers against {@code name} instead of their host ({@code tls-server-name}).
+     * Wraps a context so that it accepts a certificate for {@code name} ({@code tls-server-name}). If the URL has a DNS
+     * name, the JDK's client still sends that name as SNI and also accepts a certificate for it.
      */
     static SSLContext named(String name, SSLContext context) {
         return new SSLContext(new Named(name, context), context.getProvider(), context.getProtocol()) {};

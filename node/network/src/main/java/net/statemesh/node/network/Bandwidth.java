@@ -17,7 +17,7 @@ import net.statemesh.node.process.SystemCommand;
 
 /**
  * Applies the Kubernetes bandwidth annotations of a pod. Each end of the veth shapes what it sends with a token bucket,
- * so that connections slow down instead of losing packets.
+ * which queues 50 ms of traffic and drops the rest.
  */
 public final class Bandwidth {
     private static final String EGRESS = "kubernetes.io/egress-bandwidth";

@@ -8,14 +8,14 @@ import java.util.function.Consumer;
 import net.statemesh.api.node.NodeLife;
 
 /**
- * Tracks the names of dead nodes, whose replicas get no requests whatever their pod status says. Replicas on a silent
- * or lost node may still work, and get requests until the master terminates them.
+ * Tracks the names of dead nodes, whose replicas get no requests whatever their pod status says. Replicas on a node
+ * in any other state may still work, and get requests until the master terminates them.
  */
 final class DeadNodes implements ResourceEventHandler<Node> {
     private final Set<String> names;
     private final Consumer<String> changed;
 
-    /** {@code names} must be thread-safe. {@code changed} receives the name of each node that dies or recovers. */
+    /** {@code names} must be thread-safe. {@code changed} receives each name that is added to it or removed. */
     DeadNodes(Set<String> names, Consumer<String> changed) {
         this.names = names;
         this.changed = changed;

@@ -280,7 +280,8 @@ public final class ApplicationController implements AutoCloseable {
                                     ProjectBandwidth.held(cache.withPodDefaults(pod), project(key.namespace())), reason)
                             : action)
                     .toList();
-            // Claims are not watched. A deleted one must return before its volume, which nothing mounts, expires.
+            // This controller does not watch PersistentVolumeClaims. It polls, so that it recreates a deleted claim
+            // before the unmounted volume expires.
             if (!application.getSpec().volumes().isEmpty()
                     && seen.pods().stream().allMatch(pod -> pod.getSpec().getNodeName() == null)) {
                 mounts.forget(key);

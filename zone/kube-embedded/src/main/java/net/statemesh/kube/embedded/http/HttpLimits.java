@@ -33,6 +33,7 @@ final class HttpLimits {
 
     static final int LEAST_BYTES_ASIDE = MAX_BYTES_ASIDE / 256;
 
+    /** Limits receiving a request's body and sending a large response, but not the processing between them. */
     static final int REQUEST_TIMEOUT_SECONDS = 60;
     /** How long a client may keep sending a rejected request. */
     static final int REFUSED_SECONDS = 5;

@@ -20,9 +20,9 @@ import net.statemesh.zone.plan.Conditions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans an application's releases. Each accepted spec is stored as a release. One that fails before it has served is
- * rolled back to the last that served with another revision, unless {@code automaticRollback} is off or that would
- * remove a guard.
+ * Plans an application's releases. An accepted spec is stored as a release, unless it changes only the scale, the
+ * stopped state or the canary's share. A release that fails before it has served is rolled back to the last that served
+ * with another revision, unless {@code automaticRollback} is off or that would remove a guard.
  *
  * @param current the release for the application's status, or null before the first accepted spec
  * @param rollsBack whether the spec is about to be replaced, so that nothing else should be done
