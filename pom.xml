@@ -69,6 +69,12 @@
     <module>clients/builder</module>
     <module>clients/cli</module>
     <module>clients/console</module>
+    <module>product/host</module>
+    <module>product/services</module>
+    <module>product/control</module>
+    <module>product/components</module>
+    <module>product/node-join</module>
+    <module>product/lifecycle</module>
     <module>product/launcher</module>
     <module>tests/bench</module>
     <module>tests/sim</module>
@@ -389,6 +395,42 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Several libraries need it, and the nearest of them would otherwise choose the version. -->
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>2.14.0</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>components</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>node-join</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>lifecycle</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,16 +10,36 @@
   </parent>
   <artifactId>launcher</artifactId>
   <name>launcher</name>
-  <description>a zone on one machine: up, down, supervision</description>
+  <description>the entry point, the commands that need root, and packaging</description>
 
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>tower</artifactId>
+      <artifactId>host</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>volumes</artifactId>
+      <artifactId>services</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>control</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>components</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>node-join</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>lifecycle</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>tower</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -73,10 +93,6 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>kube-embedded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
       <artifactId>images</artifactId>
     </dependency>
     <dependency>
@@ -93,15 +109,7 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>ingress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
       <artifactId>mesh</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>directory</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -121,31 +129,7 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>metering</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
       <artifactId>cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>builder</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>console</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>billing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.exceptionfactory.jagged</groupId>
-      <artifactId>jagged-framework</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -154,11 +138,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.marcnuri.helm-java</groupId>
-      <artifactId>helm-java</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -34,7 +34,6 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.launcher.up.Progress;
 import net.statemesh.zone.install.RouterPods;
 import org.jspecify.annotations.Nullable;
 

@@ -3,8 +3,10 @@ package net.statemesh.launcher;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
+import org.jspecify.annotations.NullMarked;
 
 /** The errors of the commands that start, stop, inspect and install zones. */
+@NullMarked
 public final class LauncherErrors {
     public static final ErrorCode NOT_ROOT = new ErrorCode("SM-UP-001", ErrorKind.NOT_AUTHORISED);
     public static final ErrorCode PACKAGES_MISSING = new ErrorCode("SM-UP-002", ErrorKind.USER);

@@ -22,7 +22,6 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.launcher.up.Progress;
 import net.statemesh.tower.Operator;
 import net.statemesh.tower.TowerConfig;
 import net.statemesh.tower.TowerService;

@@ -19,7 +19,6 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.launcher.up.Progress;
 
 /** docker-registry, with its images in the zone folder. Every request needs a token of the {@linkplain RegistryTokens token service}. */
 public final class RegistryProgram implements Program {

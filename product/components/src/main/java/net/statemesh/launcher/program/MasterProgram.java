@@ -53,7 +53,6 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.network.ZoneRanges;
