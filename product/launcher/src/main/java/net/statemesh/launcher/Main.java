@@ -74,6 +74,7 @@ public final class Main {
     private static void become(List<String> role) throws Exception {
         try {
             Programs.run(role);
+            System.exit(0); // A component may have left a thread running.
         } catch (StateMeshException problem) {
             System.err.println(ErrorPage.text(problem, false));
             System.exit(problem.code().kind().exitCode());

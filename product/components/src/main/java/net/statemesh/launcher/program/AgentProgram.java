@@ -3,11 +3,9 @@ package net.statemesh.launcher.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +18,6 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -32,7 +28,7 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.Agent;
@@ -66,26 +62,35 @@ public final class AgentProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return site.zone().nodes().stream()
-                .<Component>map(node -> new OnNode(Programs.onNode(this, node.name()), site, node))
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.LocalNode local)) {
+            return List.of();
+        }
+        Site site = local.site();
+        String node = local.node().name();
+        Subject subject = new Subject("system:node:" + node, "system:nodes");
+        return List.of(ProcessDefinition.ofConfig(
+                        local.nameOf(name()),
+                        "agent",
+                        name(),
+                        config(site.folder(), node),
+                        () -> writeFiles(site, local.node()))
+                .sharing(SharedProcess.MACHINE)
+                .identities(List.of(new ZoneIdentity(
+                        node,
+                        subject,
+                        Usage.CLIENT_AND_SERVER,
+                        List.of(node),
+                        List.of(local.node().address()))))
+                .needs(site.folder().containerdSocket(node).toString())
+                // An agent accepts requests only from the API server.
+                .metricsAt(site.zone().apiUrl() + ApiPaths.node(node) + "/proxy/metrics")
+                .readyUnlessApi(api -> missing(api, node)));
     }
 
     @Override
     public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
         return Optional.of(new Progress("nodes", String.join(" ", site.zone().nodeNames()) + " ready"));
-    }
-
-    /** Through the API server, as nobody else may ask an agent. */
-    @Override
-    public Map<String, URI> metrics(Site site) {
-        Map<String, URI> all = new LinkedHashMap<>();
-        for (String node : site.zone().nodeNames()) {
-            String path = ApiPaths.node(node) + "/proxy/metrics";
-            all.put(Programs.onNode(this, node), URI.create(site.zone().apiUrl() + path));
-        }
-        return all;
     }
 
     @Override
@@ -136,74 +141,37 @@ public final class AgentProgram implements Program {
         return "it has no condition " + type;
     }
 
-    private record OnNode(String name, Site site, NodeRecord node) implements Component {
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of(new ZoneIdentity(
-                    node.name(),
-                    new Subject("system:node:" + node.name(), "system:nodes"),
-                    Usage.CLIENT_AND_SERVER,
-                    List.of(node.name()),
-                    List.of(node.address())));
+    private static void writeFiles(Site site, NodeRecord node) throws IOException {
+        ZoneFolder folder = site.folder();
+        ZoneRecord zone = site.zone();
+        Path kubeconfig = folder.node(node.name()).resolve("kubeconfig");
+        Files.createDirectories(state(folder, node.name()));
+        site.storeKubeconfig(node.name(), "https://" + site.rootAddress() + ":" + zone.apiPort(), kubeconfig);
+        Map<String, String> labels = new HashMap<>(Map.of(Labels.OPERATOR, zone.operatorOf(node)));
+        // Elections and billing use the key, and both need a chain.
+        if (!site.chain().rpcAt(site.rootAddress()).isEmpty()) {
+            labels.put(
+                    Labels.NODE_KEY, TowerProgram.operator(site, node).nodeKey().toString());
         }
-
-        @Override
-        public void writeFiles() throws IOException {
-            ZoneFolder folder = site.folder();
-            Path home = folder.node(node.name());
-            Files.createDirectories(state(folder, node.name()));
-            site.storeKubeconfig(
-                    node.name(),
-                    "https://" + site.rootAddress() + ":" + site.zone().apiPort(),
-                    home.resolve("kubeconfig"));
-            JsonFile.write(config(folder, node.name()), agent());
-        }
-
-        private AgentConfig agent() throws IOException {
-            ZoneFolder folder = site.folder();
-            ZoneRecord zone = site.zone();
-            Path home = folder.node(node.name());
-            return new AgentConfig(
-                    node.name(),
-                    zone.name(),
-                    home.resolve("kubeconfig"),
-                    folder.containerdSocket(node.name()),
-                    node.address(),
-                    KUBELET_PORT,
-                    node.podRange(),
-                    state(folder, node.name()),
-                    folder.certificate(node.name()),
-                    folder.key(node.name()),
-                    folder.certificate(ZonePki.ZONE_CA),
-                    ContainerdProgram.networks(folder, node.name()),
-                    site.cgroups().podsPath(node.name()),
-                    NodeShare.podBytes(NodeShare.memoryBytes(zone.nodes().size())),
-                    Runtime.getRuntime().availableProcessors() * MILLIS_PER_CPU,
-                    labels(),
-                    zone.registry());
-        }
-
-        private Map<String, String> labels() {
-            Map<String, String> labels =
-                    new HashMap<>(Map.of(Labels.OPERATOR, site.zone().operatorOf(node)));
-            // Elections and billing use the key, and both need a chain.
-            if (!site.chain().rpcAt(site.rootAddress()).isEmpty()) {
-                labels.put(
-                        Labels.NODE_KEY,
-                        TowerProgram.operator(site, node).nodeKey().toString());
-            }
-            return labels;
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            String socket = site.folder().containerdSocket(node.name()).toString();
-            return launch.on(node).ofProduct(name, "agent", config(site.folder(), node.name()), List.of(socket));
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return AgentProgram.missing(api, node.name());
-        }
+        JsonFile.write(
+                config(folder, node.name()),
+                new AgentConfig(
+                        node.name(),
+                        zone.name(),
+                        kubeconfig,
+                        folder.containerdSocket(node.name()),
+                        node.address(),
+                        KUBELET_PORT,
+                        node.podRange(),
+                        state(folder, node.name()),
+                        folder.certificate(node.name()),
+                        folder.key(node.name()),
+                        folder.certificate(ZonePki.ZONE_CA),
+                        ContainerdProgram.networks(folder, node.name()),
+                        site.cgroups().podsPath(node.name()),
+                        NodeShare.podBytes(NodeShare.memoryBytes(zone.nodes().size())),
+                        Runtime.getRuntime().availableProcessors() * MILLIS_PER_CPU,
+                        labels,
+                        zone.registry()));
     }
 }

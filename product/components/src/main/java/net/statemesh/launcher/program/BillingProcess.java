@@ -3,7 +3,6 @@ package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -16,7 +15,6 @@ import net.statemesh.billing.BillingObjects;
 import net.statemesh.billing.BillingService;
 import net.statemesh.billing.escrow.Escrow;
 import net.statemesh.client.KeyFile;
-import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.billing.LedgerDatabase;
@@ -29,6 +27,8 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.role.RolePages;
+import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.DatabaseUrl;
@@ -71,16 +71,14 @@ record BillingProcess(
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
                 BillingService service = new BillingService(config(files, database), client, Clock.systemUTC());
-                Metrics metrics = new Metrics(service);
-                StatusPages _ = StatusPages.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), statusPort(database)),
+                Parts _ = RolePages.serve(
+                        RolePages.onLoopback(statusPort(database)),
                         Map.of(
-                                Metrics.PATH,
-                                metrics::page,
                                 "/readyz",
                                 () -> StatusPages.Page.verdict(
                                         service.missing().isEmpty(),
-                                        service.missing().orElse("ready"))))) {
+                                        service.missing().orElse("ready"))),
+                        service)) {
             life.untilSignalled();
         }
     }

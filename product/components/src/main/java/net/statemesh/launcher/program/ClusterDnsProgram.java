@@ -1,16 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.node.ZoneAddresses;
-import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
@@ -19,6 +14,7 @@ import net.statemesh.launcher.role.NetworkOptions;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.node.dns.DnsServer;
 import net.statemesh.node.service.ClusterDns;
 import net.statemesh.node.service.NetworkRoles;
@@ -42,8 +38,33 @@ public final class ClusterDnsProgram implements Program {
     }
 
     @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of(new OnControlMachine(NAME, machine));
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.OnControlMachine(ControlMachine machine))) {
+            return List.of();
+        }
+        return List.of(ProcessDefinition.of(
+                        NAME,
+                        () -> Host.product(
+                                        NAME,
+                                        "StateMesh cluster DNS",
+                                        NAME,
+                                        "--zone",
+                                        machine.settings().name(),
+                                        "--range",
+                                        machine.record().range(),
+                                        "--address",
+                                        machine.meshAddress(),
+                                        "--kubeconfig",
+                                        machine.kubeconfig(NAME).toString(),
+                                        "--state",
+                                        machine.home(NAME).toString())
+                                .confinedTo(machine.home(NAME)))
+                .sharing(SharedProcess.CONTROL)
+                .identities(
+                        List.of(ZoneIdentity.client(NAME, new Subject(NetworkRoles.DNS_GROUP, NetworkRoles.DNS_GROUP))))
+                // These include the permissions of the nodes' network services.
+                .manifests(NetworkRoles::all)
+                .readyWhenListening(machine.meshAddress(), DnsServer.PORT));
     }
 
     private static void run(RoleOptions options) throws InterruptedException {
@@ -55,44 +76,6 @@ public final class ClusterDnsProgram implements Program {
                         options.file("--state"),
                         () -> KubeconfigAccess.of(options))) {
             life.untilSignalled();
-        }
-    }
-
-    private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
-        @Override
-        public Service configure() throws IOException {
-            return Host.product(
-                            name,
-                            "StateMesh cluster DNS",
-                            NAME,
-                            "--zone",
-                            machine.settings().name(),
-                            "--range",
-                            machine.record().range(),
-                            "--address",
-                            machine.meshAddress(),
-                            "--kubeconfig",
-                            machine.kubeconfig(name).toString(),
-                            "--state",
-                            machine.home(name).toString())
-                    .confinedTo(machine.home(name));
-        }
-
-        @Override
-        public Optional<String> missing() {
-            return ControlComponent.unlessListening(machine.meshAddress(), DnsServer.PORT);
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            Subject subject = new Subject(NetworkRoles.DNS_GROUP, NetworkRoles.DNS_GROUP);
-            return List.of(new ZoneIdentity(name, subject, Usage.CLIENT, List.of(), List.of()));
-        }
-
-        /** These include the permissions of the nodes' network services. */
-        @Override
-        public List<HasMetadata> manifests() {
-            return NetworkRoles.all();
         }
     }
 }

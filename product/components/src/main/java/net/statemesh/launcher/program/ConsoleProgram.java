@@ -24,12 +24,13 @@ import net.statemesh.console.ConsoleServer;
 import net.statemesh.console.zone.Cached;
 import net.statemesh.console.zone.ConsoleConfig;
 import net.statemesh.console.zone.ZoneAccess;
-import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.role.RolePages;
+import net.statemesh.machine.Parts;
 import net.statemesh.zone.install.ConsoleManifests;
 import net.statemesh.zone.install.ZonePods;
 
@@ -69,11 +70,10 @@ final class ConsoleProgram implements Program {
         try (RoleLife life = new RoleLife();
                 ZoneAccess zone = new ZoneAccess(config);
                 ConsoleServer _ = new ConsoleServer(zone, Clock.systemUTC());
-                Metrics metrics = new Metrics();
-                StatusPages _ = StatusPages.start(
+                Parts _ = RolePages.serve(
                         Objects.requireNonNullElse(
                                 options.address("--status"), new InetSocketAddress(ZonePods.STATUS_PORT)),
-                        Map.of(Metrics.PATH, metrics::page, "/livez", alive, "/readyz", alive))) {
+                        Map.of("/livez", alive, "/readyz", alive))) {
             life.untilSignalled();
         }
     }

@@ -6,26 +6,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import net.statemesh.cli.client.ApiClient;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.images.PauseImage;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.containerd.ContainerdPaths;
+import net.statemesh.launcher.containerd.RegistryMirrors;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
-import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZonePki;
-import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.node.ContainerdConfig;
 import net.statemesh.node.Privileges;
 import net.statemesh.node.RegistryHosts;
 import net.statemesh.node.network.CniConfig;
 
-/** containerd, one for each virtual node: holds the containers, which outlive it. */
+/** The container runtime of each node. Its containers outlive it. */
 final class ContainerdProgram implements Program {
     /** In the node's mount namespace, where /run is its own. */
     private static final Path STATE = Path.of("/run/containerd");
+
+    private static final String CONFIG = "containerd.toml";
+
+    private interface Writer {
+        void write(Path config) throws IOException;
+    }
 
     /** Where containerd reads how pods are connected, which the node's agent writes. */
     static Path networks(ZoneFolder folder, String node) {
@@ -43,10 +48,14 @@ final class ContainerdProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return site.zone().nodes().stream()
-                .<Component>map(node -> new OnNode(Programs.onNode(this, node.name()), site, node))
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalNode node ->
+                List.of(definition(node.nameOf(name()), node.home().resolve(CONFIG), file -> writeFiles(node, file)));
+            case Placement.EnrolledNode node ->
+                List.of(definition(name(), node.paths().node().path().resolve(CONFIG), file -> writeFiles(node, file)));
+            case Placement.Control _ -> List.of();
+        };
     }
 
     /** Its containers do not end with it. */
@@ -55,60 +64,70 @@ final class ContainerdProgram implements Program {
         NodeContainers.stopAll(site.folder(), site.zone().nodeNames(), longest);
     }
 
-    private record OnNode(String name, Site site, NodeRecord node) implements Component {
-        private Path home() {
-            return site.folder().node(node.name());
-        }
+    private static ProcessDefinition definition(String name, Path config, Writer files) {
+        return ProcessDefinition.of(
+                        name,
+                        () -> Service.of(
+                                        name, "container runtime", List.of("containerd", "--config", config.toString()))
+                                .withUnitSettings(
+                                        "ExecStartPre=-modprobe --quiet overlay",
+                                        "KillMode=process",
+                                        "Delegate=yes",
+                                        "TasksMax=infinity",
+                                        "OOMScoreAdjust=-999"))
+                .configuredBy(config, () -> files.write(config))
+                .startingWithMesh();
+    }
 
-        private Path config() {
-            return home().resolve("containerd.toml");
+    /** It pulls from the zone's registry with the agent's certificate, which it reads again for each pull. */
+    private static void writeFiles(Placement.LocalNode place, Path config) throws IOException {
+        ZoneFolder folder = place.site().folder();
+        String node = place.node().name();
+        String registry = place.site().zone().registry();
+        Path home = place.home();
+        for (String part : List.of("containerd", "opt", "cni", "certs.d")) {
+            Files.createDirectories(home.resolve(part));
         }
+        PrivateFile.write(
+                config,
+                new ContainerdConfig(
+                                home.resolve("containerd"),
+                                STATE,
+                                folder.containerdSocket(node),
+                                home.resolve("opt"),
+                                CniConfig.programs(networks(folder, node)),
+                                networks(folder, node),
+                                registry + "/" + ZoneImages.PAUSE,
+                                home.resolve("certs.d"),
+                                Privileges.maySetResources(),
+                                Privileges.hasAppArmor())
+                        .render());
+        RegistryHosts hosts = new RegistryHosts(
+                registry, folder.certificate(ZonePki.ZONE_CA), folder.certificate(node), folder.key(node));
+        PrivateFile.write(
+                Files.createDirectories(hosts.directory(home.resolve("certs.d")))
+                        .resolve("hosts.toml"),
+                hosts.render());
+    }
 
-        /** The agent's, with which it pulls images from the zone's registry; it reads it for each pull. */
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of();
-        }
-
-        @Override
-        public void writeFiles() throws IOException {
-            ZoneFolder folder = site.folder();
-            for (String part : List.of("containerd", "opt", "cni", "certs.d")) {
-                Files.createDirectories(home().resolve(part));
-            }
-            PrivateFile.write(config(), containerd().render());
-            RegistryHosts hosts = new RegistryHosts(
-                    site.zone().registry(),
-                    folder.certificate(ZonePki.ZONE_CA),
-                    folder.certificate(node.name()),
-                    folder.key(node.name()));
-            Path registry = Files.createDirectories(hosts.directory(home().resolve("certs.d")));
-            PrivateFile.write(registry.resolve("hosts.toml"), hosts.render());
-        }
-
-        private ContainerdConfig containerd() {
-            return new ContainerdConfig(
-                    home().resolve("containerd"),
-                    STATE,
-                    site.folder().containerdSocket(node.name()),
-                    home().resolve("opt"),
-                    CniConfig.programs(networks(site.folder(), node.name())),
-                    networks(site.folder(), node.name()),
-                    site.zone().registry() + "/" + ZoneImages.PAUSE,
-                    home().resolve("certs.d"),
-                    Privileges.maySetResources(),
-                    Privileges.hasAppArmor());
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.on(node).ofPackage(name, List.of("containerd", "--config", config().toString()), config());
-        }
-
-        /** The agent waits for it, and is not ready without it. */
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return Optional.empty();
-        }
+    /** The sandbox image comes from the zone's registry, so that containerd can pull it again after a garbage collection. */
+    private static void writeFiles(Placement.EnrolledNode node, Path config) throws IOException {
+        NodePaths paths = node.paths();
+        RegistryMirrors registries = new RegistryMirrors(paths.node());
+        registries.write(node.state().zone());
+        Files.createDirectories(paths.cni());
+        ContainerdConfig containerd = new ContainerdConfig(
+                paths.containerd(),
+                ContainerdPaths.STATE,
+                ContainerdPaths.SOCKET,
+                paths.containerd().resolve("opt"),
+                paths.cni().resolve("bin"),
+                paths.cni(),
+                node.state().zone().registry() + "/" + PauseImage.REFERENCE,
+                registries.directory(),
+                Privileges.maySetResources(),
+                Privileges.hasAppArmor());
+        PrivateFile.write(
+                config, containerd.render().replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd()));
     }
 }

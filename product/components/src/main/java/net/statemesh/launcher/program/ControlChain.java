@@ -8,7 +8,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.client.KeyFile;
-import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
@@ -20,7 +19,6 @@ import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.host.Host;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
@@ -29,31 +27,36 @@ import net.statemesh.validator.gossip.NodeKey;
 import net.statemesh.validator.gossip.PeerAddress;
 
 /** The validator of a zone's own chain, or a follower that can replace it. Nodes and masters reach its RPC through the mesh. */
-record ControlChain(ControlMachine machine) implements ControlComponent {
+record ControlChain(ControlMachine machine) {
     private static final ValidatorRecord VALIDATOR =
             new ValidatorRecord(OwnChain.NODE, ControlMachine.CHAIN_PORT, 5050, 19_632);
 
-    static List<ControlComponent> on(ControlMachine machine) {
-        return machine.record().ownChain() || new OwnChain(machine.folder()).exists()
-                ? List.of(new ControlChain(machine))
-                : List.of();
+    private static final String NAME = "chain";
+
+    ProcessDefinition definition() {
+        return ProcessDefinition.ofConfig(
+                        NAME,
+                        "StateMesh zone: chain node",
+                        ValidatorProgram.NAME,
+                        new OwnChain(machine.folder()).config(),
+                        this::writeFiles)
+                // Native libraries are unpacked there, and /tmp may forbid execution.
+                .asService(service -> service.withEnvironment("JDK_JAVA_OPTIONS", "\"-Djava.io.tmpdir=" + home() + "\"")
+                        .confinedTo(home()))
+                .ports(
+                        Port.tcp(VALIDATOR.rpcPort()),
+                        Port.tcp(VALIDATOR.gossipPort()),
+                        Port.tcp(VALIDATOR.statusPort()))
+                .readyUnless(this::missing);
     }
 
-    @Override
-    public String name() {
-        return "chain";
+    private Path home() {
+        return machine.home(NAME).resolve(VALIDATOR.name());
     }
 
-    @Override
-    public List<Port> ports() {
-        return List.of(
-                Port.tcp(VALIDATOR.rpcPort()), Port.tcp(VALIDATOR.gossipPort()), Port.tcp(VALIDATOR.statusPort()));
-    }
-
-    @Override
-    public Service configure() throws IOException {
+    void writeFiles() throws IOException {
         ZoneFolder folder = machine.folder();
-        Path home = Files.createDirectories(machine.home(name()).resolve(VALIDATOR.name()));
+        Path home = Files.createDirectories(home());
         OwnChain chain = new OwnChain(folder);
         Path key = chain.validatorKey();
         installGossipKey(home);
@@ -94,11 +97,6 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                                 retention.snapshotEpochs(),
                                 retention.blocksKept())
                         .toJson());
-        return Host.product(name(), "StateMesh zone: chain node", ValidatorProgram.NAME, "--config", config.toString())
-                // Native libraries are unpacked there, and /tmp may forbid execution.
-                .withEnvironment("JDK_JAVA_OPTIONS", "\"-Djava.io.tmpdir=" + home + "\"")
-                .reading(config)
-                .confinedTo(home);
     }
 
     /** The keys of all possible machines are shared, so that each machine knows the IDs of its peers without asking them. */
@@ -122,8 +120,7 @@ record ControlChain(ControlMachine machine) implements ControlComponent {
                 .toString();
     }
 
-    @Override
-    public Optional<String> missing() {
+    private Optional<String> missing() {
         return machine.record().ownChain()
                 ? ControlComponent.unlessListening("127.0.0.1", VALIDATOR.rpcPort())
                 : HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + VALIDATOR.statusPort() + "/readyz")

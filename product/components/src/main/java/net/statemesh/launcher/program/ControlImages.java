@@ -28,6 +28,8 @@ import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.registry.ImageReplication;
+import net.statemesh.launcher.registry.RegistryClearing;
+import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.registry.ReplicaServer;
 import net.statemesh.machine.Parts;
 
@@ -51,7 +53,7 @@ final class ControlImages {
         images.follow(uids(namespaces));
         parts.keep(new RegistryTokens(
                         folder,
-                        ControlRegistry.NAME,
+                        RegistryProgram.NAME,
                         new InetSocketAddress(RegistryTokens.PORT),
                         ControlMachine.LOCAL_API,
                         registry))
@@ -59,7 +61,7 @@ final class ControlImages {
         parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
         parts.keep(new ReplicaServer(
                 new InetSocketAddress(machine.meshAddress(), ReplicaServer.PORT),
-                MutualTls.of(folder, ControlRegistry.NAME),
+                MutualTls.of(folder, RegistryProgram.NAME),
                 master.subject(),
                 images));
         parts.keep(Daemon.start("image-replication", Set.of(IOException.class, KubernetesClientException.class), () -> {

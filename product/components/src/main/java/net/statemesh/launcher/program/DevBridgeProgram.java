@@ -1,22 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.bridge.service.DevCommittee;
-import net.statemesh.cli.client.ApiClient;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.Role;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.payments.evm.Json;
 
 /** The process that {@code up --bridge} adds to a local zone. */
@@ -32,9 +25,26 @@ final class DevBridgeProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return bridge(site).<Component>map(bridge -> new Local(name(), site, bridge)).stream()
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        return place instanceof Placement.LocalZone zone
+                ? bridge(zone.site()).map(bridge -> definition(zone, bridge)).stream()
+                        .toList()
+                : List.of();
+    }
+
+    private ProcessDefinition definition(Placement.LocalZone zone, DevBridge bridge) {
+        ZoneFolder folder = zone.folder();
+        Path file = DevBridge.file(folder.root()).resolveSibling("process.json");
+        DevBridgeProcess process = new DevBridgeProcess(
+                folder.root().toString(),
+                folder.accountKey().toString(),
+                zone.site().chain().rpc(),
+                bridge);
+        return ProcessDefinition.ofConfig(name(), "development bridge", name(), file, () -> Json.write(file, process))
+                .startingAfter(zone.chainAddresses())
+                .readyUnless(() -> ReadyPage.unlessListening(
+                                "127.0.0.1:" + bridge.attesterPorts().getLast())
+                        .map(_ -> "the bridge's contracts are not deployed yet"));
     }
 
     @Override
@@ -55,40 +65,5 @@ final class DevBridgeProgram implements Program {
     private static Optional<DevBridge> bridge(Site site) {
         return DevBridge.in(site.folder().root())
                 .filter(_ -> !site.chain().rpc().isEmpty());
-    }
-
-    private record Local(String name, Site site, DevBridge bridge) implements Component {
-        private Path config() {
-            return DevBridge.file(site.folder().root()).resolveSibling("process.json");
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of();
-        }
-
-        @Override
-        public void writeFiles() {
-            Json.write(
-                    config(),
-                    new DevBridgeProcess(
-                            site.folder().root().toString(),
-                            site.folder().accountKey().toString(),
-                            site.chain().rpc(),
-                            bridge));
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.ofProduct(name, name, config(), List.of())
-                    .startingAfter(List.of(URI.create(site.chain().rpc()).getAuthority()));
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return Listening.at("127.0.0.1:" + bridge.attesterPorts().getLast())
-                    ? Optional.empty()
-                    : Optional.of("the bridge's contracts are not deployed yet");
-        }
     }
 }

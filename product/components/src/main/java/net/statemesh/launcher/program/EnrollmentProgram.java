@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -19,17 +18,14 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
@@ -46,6 +42,7 @@ import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.mesh.membership.ZoneKey;
 
 /** The enrollment service of a control machine, which admits operators' machines and renews their certificates. */
@@ -60,8 +57,31 @@ final class EnrollmentProgram implements Program {
     }
 
     @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of(new OnControlMachine(machine));
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.OnControlMachine(ControlMachine machine))) {
+            return List.of();
+        }
+        return List.of(ProcessDefinition.of(NAME, () -> {
+                    Path kubeconfig = machine.kubeconfig(NAME);
+                    return Host.product(
+                                    NAME,
+                                    "enrollment service",
+                                    NAME,
+                                    "--data",
+                                    machine.folder().root().toString(),
+                                    "--kubeconfig",
+                                    kubeconfig.toString())
+                            .reading(kubeconfig)
+                            .confinedTo(new Revocations(machine).file().folder());
+                })
+                .sharing(SharedProcess.CONTROL)
+                .identities(List.of(ZoneIdentity.peer(
+                        NAME,
+                        new Subject(GrantRoles.ENROLLMENT_GROUP, GrantRoles.ENROLLMENT_GROUP),
+                        machine.address())))
+                .ports(Port.tcp(ZoneProfile.ENROLLMENT_PORT))
+                .manifests(GrantRoles::all)
+                .readyWhenListening("127.0.0.1", ZoneProfile.ENROLLMENT_PORT));
     }
 
     @Override
@@ -129,53 +149,5 @@ final class EnrollmentProgram implements Program {
                 controls,
                 zone.registry(),
                 OwnChain.urls(zone, members));
-    }
-
-    private record OnControlMachine(ControlMachine machine) implements ControlComponent {
-        @Override
-        public String name() {
-            return NAME;
-        }
-
-        @Override
-        public Service configure() throws IOException {
-            Path kubeconfig = machine.kubeconfig(NAME);
-
-            return Host.product(
-                            NAME,
-                            "enrollment service",
-                            NAME,
-                            "--data",
-                            machine.folder().root().toString(),
-                            "--kubeconfig",
-                            kubeconfig.toString())
-                    .reading(kubeconfig)
-                    .confinedTo(new Revocations(machine).file().folder());
-        }
-
-        @Override
-        public Optional<String> missing() {
-            return ControlComponent.unlessListening("127.0.0.1", ZoneProfile.ENROLLMENT_PORT);
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of(new ZoneIdentity(
-                    NAME,
-                    new Subject(GrantRoles.ENROLLMENT_GROUP, GrantRoles.ENROLLMENT_GROUP),
-                    Usage.CLIENT_AND_SERVER,
-                    List.of(),
-                    List.of(machine.address())));
-        }
-
-        @Override
-        public List<Port> ports() {
-            return List.of(Port.tcp(ZoneProfile.ENROLLMENT_PORT));
-        }
-
-        @Override
-        public List<HasMetadata> manifests() {
-            return GrantRoles.all();
-        }
     }
 }

@@ -3,27 +3,25 @@ package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
-import java.net.URI;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.Metrics;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.Router;
 import net.statemesh.ingress.RouterConfig;
 import net.statemesh.ingress.route.Endpoint;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.console.ZoneConsole;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.HealthProbe;
+import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -32,8 +30,6 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.zone.install.RouterPods;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class IngressProgram implements Program {
     public static final String NAME = "ingress";
 
-    static final ZoneIdentity IDENTITY = new ZoneIdentity(
-            NAME, new Subject("statemesh:ingress", "statemesh:ingress"), Usage.CLIENT, List.of(), List.of());
+    static final int CONTROL_STATUS_PORT = 19_631;
 
     /** Where it reads what it was told. */
     public static Path config(ZoneFolder folder) {
@@ -102,8 +97,13 @@ public final class IngressProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return List.of(new OnMachine(site));
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalZone zone -> List.of(inLocalZone(zone));
+            case Placement.OnControlMachine control -> List.of(onMachine(control.machine()));
+            // Routers hold TLS keys, so they never run on operators' machines.
+            case Placement.LocalNode _, Placement.EnrolledNode _ -> List.of();
+        };
     }
 
     @Override
@@ -113,11 +113,6 @@ public final class IngressProgram implements Program {
                 NAME,
                 "https :" + zone.httpsPort() + " · http :" + zone.httpPort() + " · CA "
                         + shortened.apply(site.folder().caCertificate().toString())));
-    }
-
-    @Override
-    public Map<String, URI> metrics(Site site) {
-        return Map.of(NAME, URI.create("http://127.0.0.1:" + site.routerStatusPort() + "/metrics"));
     }
 
     @Override
@@ -138,49 +133,76 @@ public final class IngressProgram implements Program {
         return List.of(RouterPods.daemonSet(zone, image));
     }
 
-    @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of(new ControlRouter(machine));
+    private static ProcessDefinition definition(ZoneFolder folder, ProcessDefinition.Step write) {
+        return ProcessDefinition.ofConfig(NAME, "StateMesh zone: router", NAME, config(folder), write)
+                .identities(List.of(ZoneIdentity.client(NAME, new Subject("statemesh:ingress", "statemesh:ingress"))));
     }
 
-    private record OnMachine(Site site) implements Component {
-        @Override
-        public String name() {
-            return NAME;
-        }
+    private static ProcessDefinition inLocalZone(Placement.LocalZone place) {
+        Site site = place.site();
+        ZoneFolder folder = site.folder();
+        ZoneRecord zone = site.zone();
+        String status = "127.0.0.1:" + site.routerStatusPort();
+        return definition(folder, () -> {
+                    site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(folder));
+                    writeConfig(
+                            folder,
+                            zone.httpsPort(),
+                            zone.httpPort(),
+                            site.edge().dnsPort(),
+                            status,
+                            ZoneConsole.endpoint(folder, ZoneConsole.port(site)));
+                })
+                .needs(place.apiAddress())
+                .metricsAt("http://" + status + Metrics.PATH)
+                .readyUnless(() -> ReadyPage.unlessListening("127.0.0.1:" + zone.httpsPort())
+                        .or(() -> ReadyPage.unlessListening("127.0.0.1:" + zone.httpPort())));
+    }
 
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of(IDENTITY);
-        }
+    private static ProcessDefinition onMachine(ControlMachine machine) {
+        ZoneSettings zone = machine.settings();
+        return definition(machine.folder(), () -> writeConfig(machine))
+                .asService(service -> service.confinedTo(machine.home(NAME)))
+                .ports(
+                        Port.tcp(zone.httpsPort()),
+                        Port.udp(zone.httpsPort()),
+                        Port.tcp(zone.httpPort()),
+                        Port.tcp(CONTROL_STATUS_PORT))
+                .readyUnless(() ->
+                        HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + CONTROL_STATUS_PORT + "/readyz"));
+    }
 
-        @Override
-        public void writeFiles() throws IOException {
-            ZoneRecord zone = site.zone();
-            site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(site.folder()));
-            writeConfig(
-                    site.folder(),
-                    zone.httpsPort(),
-                    zone.httpPort(),
-                    site.edge().dnsPort(),
-                    "127.0.0.1:" + site.routerStatusPort(),
-                    ZoneConsole.endpoint(site.folder(), ZoneConsole.port(site)));
-        }
+    private static void writeConfig(ControlMachine machine) throws IOException {
+        ZoneFolder folder = machine.folder();
+        ZoneSettings zone = machine.settings();
+        Path home = machine.home(NAME);
+        List<String> https = List.of("[::]:" + zone.httpsPort());
+        int dnsPort = zone.edge().dnsPort();
+        PrivateFile.write(
+                config(folder),
+                new RouterConfig(
+                                machine.kubeconfig(NAME),
+                                https,
+                                List.of("[::]:" + zone.httpPort()),
+                                List.of(),
+                                "127.0.0.1:" + CONTROL_STATUS_PORT,
+                                folder.caCertificate(),
+                                folder.key(ZonePki.PUBLIC_CA),
+                                home,
+                                home.resolve("access.log"),
+                                0,
+                                Limits.DEFAULTS,
+                                https,
+                                dnsPort == 0 ? List.of() : List.of(interfaceAddress(machine, dnsPort) + ":" + dnsPort),
+                                ZoneConsole.endpoint(folder, ZoneConsole.CONTROL_PORT))
+                        .toJson());
+    }
 
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            String api = "127.0.0.1:" + site.zone().apiPort();
-            return launch.ofProduct(NAME, NAME, config(site.folder()), List.of(api));
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            for (int port : List.of(site.zone().httpsPort(), site.zone().httpPort())) {
-                if (!Listening.at("127.0.0.1:" + port)) {
-                    return Optional.of("nothing listens at port " + port);
-                }
-            }
-            return Optional.empty();
+    /** Public DNS binds one address, because systemd-resolved and cluster DNS use port 53 on others. Connecting sends no packet. */
+    private static String interfaceAddress(ControlMachine machine, int port) throws IOException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(machine.address(), port));
+            return socket.getLocalAddress().getHostAddress();
         }
     }
 }

@@ -10,19 +10,17 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.control.CertificateRenewal;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.LogRotation;
 
 /** Renews the certificates of a control machine, and rotates its router's access log. */
@@ -44,8 +42,17 @@ final class MaintenanceProgram implements Program {
     }
 
     @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of(new OnControlMachine(NAME, machine));
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.OnControlMachine(ControlMachine machine))) {
+            return List.of();
+        }
+        return List.of(ProcessDefinition.ofRole(
+                        NAME,
+                        "StateMesh zone: certificate renewal and log rotation",
+                        NAME,
+                        "--data",
+                        machine.folder().root())
+                .sharing(SharedProcess.MACHINE));
     }
 
     private static void run(RoleOptions options) throws InterruptedException {
@@ -77,22 +84,5 @@ final class MaintenanceProgram implements Program {
             }
         }
         return CHECK_INTERVAL;
-    }
-
-    private record OnControlMachine(String name, ControlMachine machine) implements ControlComponent {
-        @Override
-        public Service configure() throws IOException {
-            return Host.product(
-                    name,
-                    "StateMesh zone: certificate renewal and log rotation",
-                    NAME,
-                    "--data",
-                    machine.folder().root().toString());
-        }
-
-        @Override
-        public Optional<String> missing() {
-            return Optional.empty();
-        }
     }
 }

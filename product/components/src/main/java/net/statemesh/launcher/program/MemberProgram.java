@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import net.statemesh.daemon.Metrics;
-import net.statemesh.daemon.StatusPages;
 import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.role.RolePages;
+import net.statemesh.machine.Parts;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kube.NodeApi;
@@ -38,8 +38,7 @@ final class MemberProgram implements Program {
         String node = options.required("--node");
         InetSocketAddress status = options.address("--status");
         try (RoleLife life = new RoleLife();
-                Metrics metrics = new Metrics();
-                StatusPages _ = status == null ? null : StatusPages.start(status, Map.of(Metrics.PATH, metrics::page));
+                Parts _ = RolePages.serve(status, Map.of());
                 MemberLoop member = new MemberLoop(
                         node,
                         Objects.requireNonNull(options.address("--listen")),

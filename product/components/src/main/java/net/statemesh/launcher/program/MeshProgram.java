@@ -2,13 +2,14 @@
 package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.join.grant.MeshGrants;
+import net.statemesh.join.protocol.NodeAssignment;
+import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
@@ -18,10 +19,14 @@ import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.mesh.Mesh;
+import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.GrantSource;
 import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.mesh.membership.ZoneKey;
+import net.statemesh.mesh.state.MeshConfig;
 import net.statemesh.mesh.state.MeshFolder;
 
 /** The mesh process of every machine in a zone. On a control machine it also publishes the grants. */
@@ -45,6 +50,30 @@ public final class MeshProgram implements Program {
         return List.of(new ControlMesh(machine));
     }
 
+    @Override
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.EnrolledNode node)) {
+            return List.of();
+        }
+        ZoneProfile zone = node.state().zone();
+        NodeAssignment grant = node.state().grant();
+        MeshFolder folder = new MeshFolder(node.paths().mesh());
+        return List.of(ProcessDefinition.of(name(), () -> {
+                    folder.configure(new MeshConfig(
+                            grant.name(),
+                            Ipv4Range.of(grant.address()),
+                            zone.addresses().machines(),
+                            zone.addresses().range(),
+                            new ZoneKey(zone.meshKey()),
+                            zone.controlMachines().stream()
+                                    .map(control -> new Endpoint(control.address(), Mesh.DEFAULT_PORT))
+                                    .toList(),
+                            Mesh.DEFAULT_PORT));
+                    return MeshService.of(folder);
+                })
+                .startingWithMesh());
+    }
+
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         try (RoleLife life = new RoleLife();
                 Parts parts = new Parts()) {
@@ -66,9 +95,7 @@ public final class MeshProgram implements Program {
             return Optional.empty();
         }
         SigningKey key = ControlMesh.readSigningKey(options.file("--signing-key"));
-        KubernetesClient client = parts.keep(new KubernetesClientBuilder()
-                .withConfig(KubeconfigAccess.of(options))
-                .build());
+        KubernetesClient client = parts.keep(KubeconfigAccess.client(options));
         return Optional.of(new MeshGrants(client, key));
     }
 }

@@ -2,13 +2,19 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import net.statemesh.join.protocol.NodeAssignment;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.NetworkOptions;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
@@ -28,6 +34,38 @@ public final class NetworkProgram implements Program {
                 "--node NAME --zone NAME --range CIDR --address IP --pod-range CIDR --kubeconfig FILE --state DIR --cni DIR"
                         + " [--allow-egress CIDR,...] [--deny-egress CIDR,...] [--allow-smtp true|false] [--connection-rate N] [--node-key FILE]",
                 NetworkProgram::run));
+    }
+
+    @Override
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.EnrolledNode node)) {
+            return List.of();
+        }
+        NodePaths paths = node.paths();
+        ZoneProfile zone = node.state().zone();
+        NodeAssignment grant = node.state().grant();
+        List<Object> options = new ArrayList<>(List.of(
+                "--node",
+                grant.name(),
+                "--zone",
+                zone.name(),
+                "--range",
+                zone.range(),
+                "--address",
+                grant.address(),
+                "--pod-range",
+                grant.podRange(),
+                "--kubeconfig",
+                paths.node().kubeconfig(),
+                "--state",
+                paths.network(),
+                "--node-key",
+                paths.nodeKey(),
+                "--cni",
+                paths.cni()));
+        node.networkOptions().forEach((option, value) -> options.addAll(List.of(option, value)));
+        return List.of(ProcessDefinition.ofRole(name(), "pod network", name(), options.toArray())
+                .sharing(SharedProcess.MACHINE));
     }
 
     /** Starts the service in this process. */

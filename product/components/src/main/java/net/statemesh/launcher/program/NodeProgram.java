@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,13 +23,18 @@ import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.containerd.RegistryMirrors;
+import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kvm.KvmPlugin;
 import net.statemesh.node.pod.KubeletFence;
+import net.statemesh.node.preflight.Kvm;
 
 /** The node service of an enrolled machine: it renews the certificates, balances the API servers, and is the node's health member. */
 final class NodeProgram implements Program {
@@ -52,6 +58,30 @@ final class NodeProgram implements Program {
                 Set.of("--kvm"),
                 "--data DIR --node-key FILE --state DIR [--kvm DEVICE]",
                 NodeProgram::run));
+    }
+
+    @Override
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.EnrolledNode node)) {
+            return List.of();
+        }
+        NodePaths paths = node.paths();
+        return List.of(ProcessDefinition.of(name(), () -> {
+                    List<String> options = new ArrayList<>(List.of(
+                            "--data",
+                            paths.node().path().toString(),
+                            "--node-key",
+                            paths.nodeKey().toString(),
+                            "--state",
+                            Files.createDirectories(paths.member()).toString()));
+                    if (node.hasKvm()) {
+                        Files.createDirectories(KvmPlugin.FOLDER);
+                        options.addAll(List.of("--kvm", Kvm.DEVICE.toString()));
+                    }
+                    return Host.product(name(), "node service", name(), options.toArray(String[]::new));
+                })
+                .sharing(SharedProcess.MACHINE)
+                .startingWithMesh());
     }
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {

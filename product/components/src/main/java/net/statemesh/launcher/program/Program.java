@@ -4,6 +4,7 @@ package net.statemesh.launcher.program;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +39,14 @@ public interface Program {
         return true;
     }
 
-    /** Its processes in a zone on this machine, in the order in which they start; none when only pods or people run it. */
-    default List<Component> components(Site site) {
+    /** Defines its processes in one place, in the order in which they start. It returns none for a place where it does not run. */
+    default List<ProcessDefinition> processes(Placement place) {
         return List.of();
+    }
+
+    /** Returns its processes in a local zone. */
+    default List<Component> components(Site site) {
+        return List.copyOf(LocalComponent.of(this, site));
     }
 
     /** What {@code up} says once they are ready, if anything; {@code shortened} writes paths as the reader does. */
@@ -56,9 +62,17 @@ public interface Program {
         return Optional.empty();
     }
 
-    /** Where its processes on this machine answer {@code /metrics} of Prometheus, by their names. */
+    /** Returns its roles by name. A program with more than {@link #role} overrides it. */
+    default Map<String, Role> roles() {
+        return role().map(role -> Map.of(name(), role)).orElse(Map.of());
+    }
+
+    /** Returns where its processes in a local zone serve their metrics, by their names. */
     default Map<String, URI> metrics(Site site) {
-        return Map.of();
+        Map<String, URI> all = new LinkedHashMap<>();
+        LocalComponent.of(this, site)
+                .forEach(component -> component.definition().metrics.ifPresent(url -> all.put(component.name(), url)));
+        return all;
     }
 
     /** What brings its pods to somebody's Kubernetes; {@code image} as nodes pull it. */
@@ -68,7 +82,9 @@ public interface Program {
 
     /** Returns its services on a control machine of a zone on upstream Kubernetes. */
     default List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of();
+        return processes(new Placement.OnControlMachine(machine)).stream()
+                .<ControlComponent>map(HostComponent::new)
+                .toList();
     }
 
     /** A line of {@code up}. */

@@ -5,15 +5,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.component.Component;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
@@ -27,10 +25,8 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.LibraryDefaults;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLog;
-import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.SupervisorConfig;
-import net.statemesh.zone.install.ZonePods;
 
 /** Every program that zones run. */
 public final class Programs {
@@ -60,18 +56,37 @@ public final class Programs {
             new ConsoleProgram(),
             new AttesterProgram(),
             new MemberProgram(),
-            new StoragePodProgram(),
-            new VolumesPodProgram(),
-            new StorageHostProgram(),
-            new ControlStorageProgram(),
             new MeshProgram(),
             new EnrollmentProgram(),
             new NodeProgram(),
             new NetworkProgram(),
             new ClusterDnsProgram(),
             new HostSupervisorProgram(),
-            new ControlMasterProgram(),
             new MaintenanceProgram());
+
+    private static final Catalog CATALOG =
+            new Catalog(Stream.concat(onThisMachine(), ELSEWHERE.stream()).toList());
+
+    /** The services that had their own process until release 5662684c. */
+    private static final Map<String, SharedProcess> MERGED = Map.of(
+            "mesh",
+            SharedProcess.MACHINE,
+            "node-service",
+            SharedProcess.MACHINE,
+            "network",
+            SharedProcess.MACHINE,
+            "tower",
+            SharedProcess.MACHINE,
+            "zone-maintenance",
+            SharedProcess.MACHINE,
+            "region",
+            SharedProcess.MACHINE,
+            "zone-master",
+            SharedProcess.CONTROL,
+            "enrollment",
+            SharedProcess.CONTROL,
+            "cluster-dns",
+            SharedProcess.CONTROL);
 
     private static final String NODE = "node-\\d+";
 
@@ -79,9 +94,7 @@ public final class Programs {
 
     /** The processes that the supervisor keeps running, in the order in which they start. */
     public static List<Component> components(Site site) {
-        return SUPERVISED.stream()
-                .flatMap(program -> program.components(site).stream())
-                .toList();
+        return List.copyOf(CATALOG.inLocalZone(site));
     }
 
     /** Returns the control plane of this machine. */
@@ -89,13 +102,27 @@ public final class Programs {
         return new ControlPlane(Host.services(), Programs::controlStages, progress, Clock.systemUTC());
     }
 
-    /** The mesh starts first, because other components listen on its address. */
+    /** Returns the components of a control machine in stages. A stage starts when the previous one is ready. */
     public static List<List<ControlComponent>> controlStages(ControlMachine machine) {
-        List<ControlComponent> mesh = new ArrayList<>();
-        List<ControlComponent> others = new ArrayList<>(ControlChain.on(machine));
-        all().forEach(program ->
-                (program instanceof MeshProgram ? mesh : others).addAll(program.onControlMachine(machine)));
-        return List.of(mesh, others);
+        return CATALOG.controlStages(machine);
+    }
+
+    /** Writes the files of an enrolled node's components, and returns their services. */
+    public static List<Service> configure(Placement.EnrolledNode node, boolean hasMesh) throws IOException {
+        return CATALOG.configure(node, definition -> hasMesh || definition.startsWithMesh);
+    }
+
+    /** Moves a service that an earlier release has installed into the process that it now shares. */
+    public static Service upgraded(Service installed) {
+        SharedProcess process = MERGED.get(installed.name());
+        return process == null ? installed : process.adopt(installed);
+    }
+
+    /** Returns the API objects that the components of a local zone need. */
+    static List<HasMetadata> manifests(Site site) {
+        return CATALOG.inLocalZone(site).stream()
+                .flatMap(component -> component.definition().manifests.get().stream())
+                .toList();
     }
 
     /** What the zone's own authority has to sign for them. */
@@ -124,11 +151,12 @@ public final class Programs {
 
     /** What the supervisor is to keep running. */
     public static SupervisorConfig supervised(Site site, Launch launch) throws IOException {
-        List<ComponentSpec> specs = new ArrayList<>();
-        for (Component component : components(site)) {
-            specs.add(component.spec(launch));
-        }
-        return new SupervisorConfig(site.folder().root().toString(), specs);
+        return CATALOG.supervised(site, launch);
+    }
+
+    /** Returns the name of the process that the components of a virtual node share. */
+    public static String sharedProcessOn(String node) {
+        return SharedProcess.MACHINE.role() + "-" + node;
     }
 
     /** Names of the processes that a node of this machine consists of. */
@@ -145,7 +173,8 @@ public final class Programs {
 
     /** Whether a word names a process of a zone on this machine. */
     public static boolean isComponent(String word) {
-        return onThisMachine().anyMatch(program -> word.matches(named(program, NODE, "\\d+")));
+        return onThisMachine().anyMatch(program -> word.matches(named(program, NODE, "\\d+")))
+                || word.matches(sharedProcessOn(NODE));
     }
 
     /** Names of processes as people may type them: {@code master}, {@code agent-NODE}. */
@@ -161,51 +190,28 @@ public final class Programs {
 
     /** What a zone's programs need in somebody's Kubernetes, in the order in which it is applied; {@code image} as nodes pull it. */
     public static List<HasMetadata> pods(ZoneSettings zone, String image) {
-        List<HasMetadata> pods = new ArrayList<>(List.of(ZonePods.priority()));
-        all().forEach(program -> pods.addAll(program.pods(zone, image)));
-        return List.copyOf(pods);
+        return CATALOG.pods(zone, image);
     }
 
     /** Whether {@code run WORD} names a process of the product. */
     public static boolean isRole(String word) {
-        return all().anyMatch(
-                        program -> program.name().equals(word) && program.role().isPresent());
+        return roles().containsKey(word);
     }
 
     /** The processes that {@code run NAME} starts, by name. */
     public static Map<String, Role> roles() {
-        Map<String, Role> roles = new LinkedHashMap<>();
-        all().forEach(program -> program.role().ifPresent(role -> roles.putIfAbsent(program.name(), role)));
-        return roles;
+        return CATALOG.roles();
     }
 
     /** Becomes the process that {@code run WORDS} names; returns when it was asked to end. */
     public static void run(List<String> words) throws Exception {
-        Optional<Role> role = words.isEmpty()
-                ? Optional.empty()
-                : all().filter(program -> program.name().equals(words.getFirst()))
-                        .findFirst()
-                        .flatMap(Program::role);
-        Optional<RoleOptions> options = role.flatMap(found -> found.options(words.subList(1, words.size())));
-        if (role.isEmpty() || options.isEmpty()) {
-            throw new StateMeshException(
-                    LauncherErrors.BAD_OPTION,
-                    "'run " + String.join(" ", words) + "' is not accepted.",
-                    all().flatMap(program -> program.role().stream()
-                                    .map(known -> "accepted: run " + program.name() + " " + known.usage()))
-                            .toList(),
-                    List.of());
-        }
+        Callable<?> role = CATALOG.prepare(words);
         LibraryDefaults.apply();
         RoleLog.configure();
-        role.get().body().run(options.get());
+        role.call();
     }
 
     private static Stream<Program> onThisMachine() {
         return Stream.concat(Stream.of(SUPERVISOR), SUPERVISED.stream());
-    }
-
-    private static Stream<Program> all() {
-        return Stream.concat(onThisMachine(), ELSEWHERE.stream());
     }
 }

@@ -1,22 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cluster.service.Service;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
-import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
-import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.prometheus.AddressWait;
 import net.statemesh.launcher.prometheus.Prometheus;
-import net.statemesh.launcher.supervisor.ComponentSpec;
 
 /** The metrics history: one Prometheus in a local zone, and one on each control machine. */
 final class PrometheusProgram implements Program {
@@ -26,63 +17,29 @@ final class PrometheusProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        Prometheus prometheus = new Prometheus(site.folder());
-        return prometheus.isEnabled()
-                ? List.of(new Server(name(), prometheus, site.rootAddress(), List.of(site.rootAddress())))
-                : List.of();
-    }
-
-    /** It scrapes every possible control address, so a new control machine needs no change on the others. */
-    @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        Prometheus prometheus = new Prometheus(machine.folder());
-        List<String> masters = IntStream.range(0, ControlMember.MAX_MACHINES)
-                .mapToObj(index -> machine.addresses().controlAddress(index).toString())
-                .toList();
-        return prometheus.isEnabled()
-                ? List.of(new Server(name(), prometheus, machine.meshAddress(), masters))
-                : List.of();
-    }
-
-    private record Server(String name, Prometheus prometheus, String address, List<String> masters)
-            implements Component, ControlComponent {
-        @Override
-        public List<ZoneIdentity> identities() {
-            return prometheus.withIdentity(address, List.of());
+    public List<ProcessDefinition> processes(Placement place) {
+        if (!(place instanceof Placement.Control control) || !new Prometheus(control.folder()).isEnabled()) {
+            return List.of();
         }
-
-        @Override
-        public void writeFiles() throws IOException {
-            prometheus.writeFiles(address, masters);
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.ofPackage(name, prometheus.command(address), prometheus.config());
-        }
-
-        @Override
-        public Service configure() throws IOException {
-            writeFiles();
-            return Service.of(
-                            name,
-                            "StateMesh zone: metrics history",
-                            AddressWait.before(prometheus.command(address), address))
-                    .reading(prometheus.config());
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return missing();
-        }
-
-        @Override
-        public Optional<String> missing() {
-            return ControlComponent.unlessListening(address, Prometheus.PORT);
-        }
-
-        @Override
-        public void whenReady() {}
+        Prometheus prometheus = new Prometheus(control.folder());
+        String address = control.internalAddress();
+        // It scrapes every possible control address, so a new control machine needs no change on the others.
+        List<String> masters = place instanceof Placement.OnControlMachine(ControlMachine machine)
+                ? IntStream.range(0, ControlMember.MAX_MACHINES)
+                        .mapToObj(index ->
+                                machine.addresses().controlAddress(index).toString())
+                        .toList()
+                : List.of(address);
+        return List.of(ProcessDefinition.of(
+                        name(),
+                        () -> Service.of(
+                                name(),
+                                "StateMesh zone: metrics history",
+                                place instanceof Placement.LocalZone
+                                        ? prometheus.command(address)
+                                        : AddressWait.before(prometheus.command(address), address)))
+                .configuredBy(prometheus.config(), () -> prometheus.writeFiles(address, masters))
+                .identities(prometheus.withIdentity(address, List.of()))
+                .readyWhenListening(address, Prometheus.PORT));
     }
 }

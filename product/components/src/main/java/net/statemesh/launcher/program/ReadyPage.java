@@ -8,12 +8,17 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.launcher.supervisor.Listening;
 
 /** Reads what a process reports about itself at {@code /readyz} and similar pages. */
 final class ReadyPage {
     private static final int PATIENCE_MILLIS = 2_000;
 
     private ReadyPage() {}
+
+    static Optional<String> unlessListening(String hostAndPort) {
+        return Listening.at(hostAndPort) ? Optional.empty() : Optional.of("nothing listens at " + hostAndPort);
+    }
 
     /** The first line of why it is not ready; also empty when it does not respond, which is a separate problem. */
     static Optional<String> complaint(String hostAndPort) {

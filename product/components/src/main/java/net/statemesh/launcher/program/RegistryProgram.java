@@ -1,31 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
-import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.launcher.preflight.RequiredPackage;
+import net.statemesh.launcher.registry.RegistryTokens;
+import net.statemesh.machine.AtomicFile;
 
 /** docker-registry, with its images in the zone folder. Every request needs a token of the {@linkplain RegistryTokens token service}. */
 public final class RegistryProgram implements Program {
     /** The default port. */
     public static final int PORT = 5000;
 
-    private static final String NAME = "registry";
+    static final String NAME = "registry";
+    private static final String PROGRAM = "docker-registry";
 
     @Override
     public String name() {
@@ -33,18 +34,17 @@ public final class RegistryProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return List.of(new OnMachine(site));
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalZone zone -> List.of(inLocalZone(zone.site()));
+            case Placement.OnControlMachine control -> List.of(onMachine(control.machine()));
+            case Placement.LocalNode _, Placement.EnrolledNode _ -> List.of();
+        };
     }
 
     @Override
     public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
         return Optional.of(new Progress(NAME, site.zone().registry()));
-    }
-
-    @Override
-    public List<ControlComponent> onControlMachine(ControlMachine machine) {
-        return List.of(new ControlRegistry(machine));
     }
 
     /** Both addresses are host:port. */
@@ -68,42 +68,44 @@ public final class RegistryProgram implements Program {
                 + RegistryTokens.configuration(folder, tokenService);
     }
 
-    private record OnMachine(Site site) implements Component {
-        @Override
-        public String name() {
-            return NAME;
-        }
+    static ZoneIdentity identity(ControlMachine machine) {
+        return identity(List.of(machine.address(), machine.meshAddress()));
+    }
 
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of(new ZoneIdentity(
-                    NAME, new Subject("statemesh:registry"), Usage.SERVER, List.of(), List.of(site.rootAddress())));
-        }
+    private static ZoneIdentity identity(List<String> addresses) {
+        return new ZoneIdentity(NAME, new Subject("statemesh:registry"), Usage.SERVER, List.of(), addresses);
+    }
 
-        private Path config() {
-            return site.folder().registry().resolve("config.yml");
-        }
+    private static ProcessDefinition inLocalZone(Site site) {
+        String registry = site.zone().registry();
+        return definition(site.folder(), registry, site.rootAddress(), registry)
+                .identities(List.of(identity(List.of(site.rootAddress()))));
+    }
 
-        @Override
-        public void writeFiles() {
-            String tokenService = site.rootAddress() + ":" + RegistryTokens.PORT;
-            PrivateFile.write(config(), configuration(site.folder(), site.zone().registry(), tokenService));
-        }
+    /** The sandbox image is built from catatonit. */
+    private static ProcessDefinition onMachine(ControlMachine machine) {
+        return definition(machine.folder(), ":" + ControlMachine.REGISTRY_PORT, machine.address(), machine.registry())
+                .asService(service -> service.confinedTo(machine.home(NAME)))
+                .identities(List.of(identity(machine)))
+                .ports(Port.tcp(ControlMachine.REGISTRY_PORT))
+                .manifests(ControlImages::manifests)
+                .packages(
+                        new RequiredPackage(PROGRAM, List.of(PROGRAM), List.of()),
+                        new RequiredPackage("catatonit", List.of("catatonit"), List.of()));
+    }
 
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.ofPackage(NAME, List.of("docker-registry", "serve", config().toString()), config());
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            String address = site.zone().registry();
-            return Listening.at(address) ? Optional.empty() : Optional.of("nothing listens at " + address);
-        }
-
-        @Override
-        public void whenReady() {
-            new ZoneImages(site.folder(), site.zone().registry()).ensure();
-        }
+    private static ProcessDefinition definition(ZoneFolder folder, String listen, String tokenHost, String address) {
+        Path config = folder.registry().resolve("config.yml");
+        return ProcessDefinition.of(
+                        NAME,
+                        () -> Service.of(
+                                NAME, "StateMesh zone: registry", List.of(PROGRAM, "serve", config.toString())))
+                .configuredBy(config, () -> {
+                    Files.createDirectories(
+                            folder.registry(), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
+                    PrivateFile.write(config, configuration(folder, listen, tokenHost + ":" + RegistryTokens.PORT));
+                })
+                .readyUnless(() -> ReadyPage.unlessListening(address))
+                .whenReady(new ZoneImages(folder, address)::ensure);
     }
 }

@@ -2,26 +2,24 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.api.volume.StoragePlaces;
-import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cluster.service.Priority;
 import net.statemesh.daemon.Metrics;
-import net.statemesh.daemon.StatusPages;
-import net.statemesh.daemon.StatusPages.Page;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
+import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlMembers;
+import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
@@ -29,22 +27,22 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.role.Role;
-import net.statemesh.launcher.role.RoleLife;
-import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
-import net.statemesh.mounts.FilesDriver;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.storage.StorageConfig;
-import net.statemesh.storage.StorageService;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Json;
-import net.statemesh.storage.wire.Transport;
+import net.statemesh.volumes.cluster.ControlMembership;
+import net.statemesh.zone.install.VolumeManifests;
 
-/** The storage service of a node. It sleeps until the zone's first volume. */
+/** The storage service. On a node it starts only when volumes need it, and on a control machine it stores only the catalog. */
 public final class StorageProgram implements Program {
+    static final String CONTROL_NAME = "zone-storage";
     private static final String NAME = "storage";
+    private static final String NODE_ROLE = "storage-host";
+    /** Until its folder exists, the service is only this shell. */
+    private static final String AWAIT_FOLDER =
+            "[ -d \"$0\" ] || echo 'The storage service starts when this node is needed for a volume.'; until [ -d \"$0\" ]; do sleep 1; done; exec \"$@\"";
 
     private static final Duration FLUSHING = Duration.ofMinutes(1);
     /** Responds with 503 and one line per problem while a volume of the node is not in sync. */
@@ -95,10 +93,13 @@ public final class StorageProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return site.zone().nodes().stream()
-                .<Component>map(node -> new OnNode(Programs.onNode(this, node.name()), site, node))
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalNode node -> List.of(onLocalNode(node));
+            case Placement.EnrolledNode node -> List.of(onEnrolledNode(node));
+            case Placement.OnControlMachine control -> List.of(onMachine(control.machine()));
+            case Placement.LocalZone _ -> List.of();
+        };
     }
 
     /** Containers have ended; what they wrote without a sync is still in the kernel. */
@@ -121,95 +122,117 @@ public final class StorageProgram implements Program {
     }
 
     @Override
-    public Map<String, URI> metrics(Site site) {
-        Map<String, URI> all = new LinkedHashMap<>();
-        site.zone()
-                .nodes()
-                .forEach(node -> all.put(
-                        Programs.onNode(this, node.name()), URI.create("http://" + status(node) + Metrics.PATH)));
-        return all;
+    public Optional<Role> role() {
+        return Optional.of(Role.ofFile(StorageAssembly::inLocalZone));
     }
 
     @Override
-    public Optional<Role> role() {
-        return Optional.of(Role.ofFile(StorageProgram::run));
+    public Map<String, Role> roles() {
+        return Map.of(
+                NAME,
+                role().orElseThrow(),
+                CONTROL_NAME,
+                new Role(Set.of("--data"), Set.of(), "--data DIR", StorageAssembly::onControlMachine),
+                NODE_ROLE,
+                new Role(
+                        Set.of("--node", "--address", "--kubeconfig", "--kubelet-folder", "--data"),
+                        Set.of("--shared-kernel"),
+                        "--node NAME --address IP --kubeconfig FILE --kubelet-folder DIR --data DIR [--shared-kernel true]",
+                        StorageAssembly::onEnrolledNode),
+                "storage-pod",
+                new Role(
+                        Set.of("--node", "--address", "--kubelet-folder"),
+                        Set.of(),
+                        "--node NAME --address IP --kubelet-folder DIR",
+                        StorageAssembly::inPod));
     }
 
-    private static void run(RoleOptions options) throws IOException, InterruptedException {
-        StorageConfig config = Json.read(Files.readAllBytes(options.file("--config")), StorageConfig.class);
-        try (RoleLife life = new RoleLife();
-                StorageService service = new StorageService(config);
-                FilesDriver _ = new FilesDriver(
-                        config.node(),
-                        Transport.socket(config.address()).getHostString(),
-                        config.pluginFolder(),
-                        FilesDriver.cacheBeside(config.folder()));
-                Metrics metrics = new Metrics(service);
-                StatusPages _ = StatusPages.start(
-                        Transport.socket(config.statusAddress()),
-                        Map.of(
-                                "/readyz",
-                                () -> Page.verdict(service.complaint().isEmpty(), service.complaint()),
-                                SYNCED,
-                                () -> synced(service.syncProblems()),
-                                Metrics.PATH,
-                                metrics::page))) {
-            life.untilSignalled();
+    private static ProcessDefinition onLocalNode(Placement.LocalNode place) {
+        Site site = place.site();
+        NodeRecord node = place.node();
+        String name = place.nameOf(NAME);
+        Path file = place.home().resolve("storage.json");
+        return ProcessDefinition.ofConfig(name, "storage service", NAME, file, () -> {
+                    PrivateFile.write(site.folder().forVolumes(name), "");
+                    PrivateFile.write(
+                            file,
+                            Json.bytes(new StorageConfig(
+                                    node.name(),
+                                    address(node),
+                                    status(node),
+                                    place.home().resolve(NAME),
+                                    RESERVED_BYTES,
+                                    Path.of(StoragePlaces.RUN_FOLDER),
+                                    PodPaths.PLUGINS,
+                                    credentials(site.folder(), name),
+                                    voters(site),
+                                    VolumesProgram.address(site))));
+                })
+                .identities(List.of(
+                        ZoneIdentity.peer(name, new Subject(Credentials.commonName(node.name())), node.address())))
+                .metricsAt("http://" + status(node) + Metrics.PATH)
+                .readyUnless(() -> awaitsRenewal(site, name).or(() -> ReadyPage.unlessListening(status(node))));
+    }
+
+    private static Optional<String> awaitsRenewal(Site site, String name) {
+        try {
+            return new StorageRenewal(site, Clock.systemUTC()).isOutdated(name)
+                    ? Optional.of("it restarts with its renewed certificate once all volumes are in sync")
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("its certificate cannot be read: " + e.getMessage());
         }
     }
 
-    private static Page synced(List<String> problems) {
-        return Page.verdict(problems.isEmpty(), problems.isEmpty() ? "in sync" : String.join("\n", problems));
+    /** On a shared kernel, the node's block devices must end with its processes. */
+    private static ProcessDefinition onEnrolledNode(Placement.EnrolledNode node) {
+        NodePaths paths = node.paths();
+        NodeAssignment grant = node.state().grant();
+        return ProcessDefinition.ofRole(
+                        NAME,
+                        "storage service",
+                        NODE_ROLE,
+                        "--node",
+                        grant.name(),
+                        "--address",
+                        grant.address(),
+                        "--kubeconfig",
+                        paths.node().kubeconfig(),
+                        "--kubelet-folder",
+                        paths.kubelet(),
+                        "--data",
+                        paths.storage(),
+                        "--shared-kernel",
+                        node.sharesKernel())
+                .asService(service -> service.wrappedIn(
+                                "sh", "-c", AWAIT_FOLDER, paths.storage().toString())
+                        .withPriority(Priority.STORAGE)
+                        .withUnitSettings("KillMode=process"));
     }
 
-    private record OnNode(String name, Site site, NodeRecord node) implements Component {
-        private Path file() {
-            return site.folder().node(node.name()).resolve("storage.json");
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of(new ZoneIdentity(
-                    name,
-                    new Subject(Credentials.commonName(node.name())),
-                    Usage.CLIENT_AND_SERVER,
-                    List.of(),
-                    List.of(node.address())));
-        }
-
-        @Override
-        public void writeFiles() {
-            ZoneFolder folder = site.folder();
-            StorageConfig config = new StorageConfig(
-                    node.name(),
-                    address(node),
-                    status(node),
-                    folder.node(node.name()).resolve(NAME),
-                    RESERVED_BYTES,
-                    Path.of(StoragePlaces.RUN_FOLDER),
-                    PodPaths.PLUGINS,
-                    credentials(folder, name),
-                    voters(site),
-                    VolumesProgram.address(site));
-            PrivateFile.write(folder.forVolumes(name), "");
-            PrivateFile.write(file(), new String(Json.bytes(config), StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.on(node).ofProduct(name, NAME, file(), List.of());
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            try {
-                if (new StorageRenewal(site, Clock.systemUTC()).isOutdated(name)) {
-                    return Optional.of("it restarts with its renewed certificate once all volumes are in sync");
-                }
-            } catch (IOException e) {
-                return Optional.of("its certificate cannot be read: " + e.getMessage());
-            }
-            return Listening.at(status(node)) ? Optional.empty() : Optional.of("nothing listens at " + status(node));
-        }
+    private static ProcessDefinition onMachine(ControlMachine machine) {
+        return ProcessDefinition.ofRole(
+                        CONTROL_NAME,
+                        "StateMesh zone: volume catalog and controller",
+                        CONTROL_NAME,
+                        "--data",
+                        machine.folder().root())
+                .asService(service -> service.confinedTo(machine.home(CONTROL_NAME)))
+                .identities(List.of(ZoneIdentity.client(CONTROL_NAME, ControlMembership.identity(machine.name()))))
+                .ports(
+                        Port.tcp(StoragePlaces.SERVICE_PORT),
+                        Port.tcp(StoragePlaces.RAFT_PORT),
+                        Port.tcp(StoragePlaces.STATUS_PORT),
+                        Port.tcp(StoragePlaces.CONTROLLER_PORT))
+                .manifests(() -> VolumeManifests.onControlMachines(ControlMembers.CONFIG_MAP))
+                .beforeStart(administrator -> {
+                    // Zone backups do not contain the catalog, so a restored zone starts a new one.
+                    if (Files.notExists(machine.home(CONTROL_NAME).resolve(StorageAssembly.VOTER_FOLDER))
+                            && ControlMembers.read(administrator).stream()
+                                    .allMatch(member -> member.name().equals(machine.name()))) {
+                        ControlMembership.declareCatalogLost(administrator);
+                    }
+                })
+                .readyWhenListening(machine.meshAddress(), StoragePlaces.STATUS_PORT);
     }
 }

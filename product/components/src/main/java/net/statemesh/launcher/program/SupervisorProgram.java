@@ -2,25 +2,23 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.daemon.Daemon;
-import net.statemesh.daemon.Metrics;
-import net.statemesh.daemon.StatusPages;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.role.RolePages;
 import net.statemesh.launcher.supervisor.Supervisor;
 import net.statemesh.launcher.supervisor.SupervisorConfig;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
+import net.statemesh.machine.Parts;
 
 /** Keeps the other processes running. */
 final class SupervisorProgram implements Program {
@@ -39,12 +37,6 @@ final class SupervisorProgram implements Program {
         return Optional.of(Role.ofFile(SupervisorProgram::run));
     }
 
-    /** Where it answers {@code /metrics}. */
-    private static InetSocketAddress address(ZoneFolder folder) throws IOException {
-        return new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), Site.in(folder).supervisorStatusPort());
-    }
-
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         SupervisorConfig config =
                 JsonFile.read(options.file("--config"), SupervisorConfig.class).orElseThrow();
@@ -54,8 +46,10 @@ final class SupervisorProgram implements Program {
                 Supervisor supervisor = new Supervisor(folder, clock)) {
             supervisor.start(config, new Renewal(folder, clock)::run);
             try (Daemon _ = StorageRenewal.start(folder, clock);
-                    Metrics metrics = new Metrics(supervisor.figures());
-                    StatusPages _ = StatusPages.start(address(folder), Map.of(Metrics.PATH, metrics::page))) {
+                    Parts _ = RolePages.serve(
+                            RolePages.onLoopback(Site.in(folder).supervisorStatusPort()),
+                            Map.of(),
+                            supervisor.figures())) {
                 life.untilSignalled();
             }
         }

@@ -1,27 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.daemon.Metrics;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
-import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
-import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.tower.Operator;
 import net.statemesh.tower.TowerConfig;
 import net.statemesh.tower.TowerService;
@@ -85,10 +77,33 @@ public final class TowerProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return nodes(site).stream()
-                .<Component>map(node -> new OnNode(component(node.name()), site, node))
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalNode node when node.site().chain().elections() -> List.of(onLocalNode(node));
+            // Joining writes the file once it has registered the tower.
+            case Placement.EnrolledNode node
+            when Files.exists(node.paths().towerConfig()) ->
+                List.of(definition(NAME, node.paths().towerConfig(), () -> {}));
+            case Placement.LocalNode _, Placement.EnrolledNode _, Placement.Control _ -> List.of();
+        };
+    }
+
+    private static ProcessDefinition definition(String name, Path file, ProcessDefinition.Step write) {
+        return ProcessDefinition.ofConfig(name, "Tower Service", NAME, file, write)
+                .sharing(SharedProcess.MACHINE);
+    }
+
+    private static ProcessDefinition onLocalNode(Placement.LocalNode place) {
+        Path file = place.home().resolve("tower.json");
+        String status = status(place.node());
+        return definition(
+                        place.nameOf(NAME),
+                        file,
+                        () -> PrivateFile.write(
+                                file, config(place.site(), place.node()).toJson()))
+                .metricsAt("http://" + status + Metrics.PATH)
+                .readyUnless(() -> ReadyPage.unlessListening(status)
+                        .or(() -> ReadyPage.complaint(status).filter(text -> text.startsWith(TowerService.WAITS))));
     }
 
     @Override
@@ -96,14 +111,6 @@ public final class TowerProgram implements Program {
         return nodes(site).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Progress("towers", "one on each node · the chain elects every minute"));
-    }
-
-    @Override
-    public Map<String, URI> metrics(Site site) {
-        Map<String, URI> all = new LinkedHashMap<>();
-        nodes(site)
-                .forEach(node -> all.put(component(node.name()), URI.create("http://" + status(node) + Metrics.PATH)));
-        return all;
     }
 
     @Override
@@ -115,34 +122,6 @@ public final class TowerProgram implements Program {
         try (RoleLife life = new RoleLife();
                 TowerService _ = TowerService.start(TowerConfig.read(options.file("--config")))) {
             life.untilSignalled();
-        }
-    }
-
-    private record OnNode(String name, Site site, NodeRecord node) implements Component {
-        private Path file() {
-            return site.folder().node(node.name()).resolve("tower.json");
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of();
-        }
-
-        @Override
-        public void writeFiles() {
-            PrivateFile.write(file(), config(site, node).toJson());
-        }
-
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.on(node).ofProduct(name, NAME, file(), List.of());
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return Listening.at(status(node))
-                    ? ReadyPage.complaint(status(node)).filter(text -> text.startsWith(TowerService.WAITS))
-                    : Optional.of("nothing listens at " + status(node));
         }
     }
 }

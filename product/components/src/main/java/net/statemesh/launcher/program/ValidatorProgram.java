@@ -2,32 +2,27 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.KeyFile;
+import net.statemesh.daemon.Metrics;
 import net.statemesh.evm.type.Address;
-import net.statemesh.launcher.component.Component;
-import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
@@ -58,10 +53,18 @@ public final class ValidatorProgram implements Program {
     }
 
     @Override
-    public List<Component> components(Site site) {
-        return validators(site).stream()
-                .<Component>map(validator -> new OnMachine(site, validator))
-                .toList();
+    public List<ProcessDefinition> processes(Placement place) {
+        return switch (place) {
+            case Placement.LocalZone(Site site) ->
+                validators(site).stream()
+                        .map(validator -> new LocalValidator(site, validator).definition())
+                        .toList();
+            case Placement.OnControlMachine(ControlMachine machine) ->
+                machine.record().ownChain() || new OwnChain(machine.folder()).exists()
+                        ? List.of(new ControlChain(machine).definition())
+                        : List.of();
+            case Placement.LocalNode _, Placement.EnrolledNode _ -> List.of();
+        };
     }
 
     @Override
@@ -74,15 +77,6 @@ public final class ValidatorProgram implements Program {
                         "RPC http://127.0.0.1:" + validators.getFirst().rpcPort() + " · chain id "
                                 + DevNetwork.CHAIN_ID + " · " + validators.size() + " validator"
                                 + (validators.size() == 1 ? "" : "s")));
-    }
-
-    @Override
-    public Map<String, URI> metrics(Site site) {
-        Map<String, URI> all = new LinkedHashMap<>();
-        validators(site)
-                .forEach(
-                        each -> all.put(each.name(), URI.create("http://127.0.0.1:" + each.statusPort() + "/metrics")));
-        return all;
     }
 
     /** What keeps running validators from their work, in their own words. */
@@ -109,7 +103,7 @@ public final class ValidatorProgram implements Program {
         }
     }
 
-    private record OnMachine(Site site, ValidatorRecord validator) implements Component {
+    private record LocalValidator(Site site, ValidatorRecord validator) {
         private Path home() {
             return site.folder().chain().resolve(validator.name());
         }
@@ -122,18 +116,7 @@ public final class ValidatorProgram implements Program {
             return home.resolve("validator.key");
         }
 
-        @Override
-        public String name() {
-            return validator.name();
-        }
-
-        @Override
-        public List<ZoneIdentity> identities() {
-            return List.of();
-        }
-
-        @Override
-        public void writeFiles() throws IOException {
+        private void writeFiles() throws IOException {
             ZoneFolder folder = site.folder();
             Files.createDirectories(home());
             List<ValidatorRecord> all = validators(site);
@@ -200,16 +183,13 @@ public final class ValidatorProgram implements Program {
         }
 
         /** The chain counts slots from its first block on, so it starts after the towers, which would otherwise miss some and be jailed. */
-        @Override
-        public ComponentSpec spec(Launch launch) throws IOException {
-            return launch.ofProduct(name(), NAME, config(), List.of())
-                    .startingAfter(TowerProgram.statusAddresses(site));
-        }
-
-        @Override
-        public Optional<String> missing(ApiClient api) {
-            return missingAt(
-                    "127.0.0.1:" + validator.rpcPort(), NodeKey.in(home()).id());
+        ProcessDefinition definition() {
+            return ProcessDefinition.ofConfig(validator.name(), "validator", NAME, config(), this::writeFiles)
+                    .startingAfter(TowerProgram.statusAddresses(site))
+                    .metricsAt("http://127.0.0.1:" + validator.statusPort() + Metrics.PATH)
+                    .readyUnless(() -> missingAt(
+                            "127.0.0.1:" + validator.rpcPort(),
+                            NodeKey.in(home()).id()));
         }
     }
 

@@ -66,8 +66,7 @@ class MasterProgramTest {
         MasterFile written = JsonFile.read(MasterProgram.config(site.folder()), MasterFile.class)
                 .orElseThrow();
         file = new MasterFile(written.stateFolder(), List.of("127.0.0.1:0"), written.pki(), written.zone());
-        url = "https://127.0.0.1:"
-                + PARTS.keep(MasterProgram.startApiServer(file, pki)).port();
+        url = "https://127.0.0.1:" + PARTS.keep(EmbeddedApi.start(file, pki)).port();
         administrator = PARTS.keep(RoleClient.of(url, pki, "admin"));
     }
 
@@ -91,7 +90,7 @@ class MasterProgramTest {
                 """);
         broken.create();
         try {
-            MasterProgram.install(url, pki, file);
+            EmbeddedApi.install(url, pki, file, List.of());
 
             assertThat(administrator
                             .configMaps()
@@ -116,7 +115,7 @@ class MasterProgramTest {
 
     @Test
     void authorOfAnApplicationIsTheAuthenticatedUserWhateverTheClientSends() {
-        MasterProgram.install(url, pki, file);
+        EmbeddedApi.install(url, pki, file, List.of());
         try (KubernetesClient alice = RoleClient.ofAdministrator(url, pki, "alice");
                 KubernetesClient bob = RoleClient.ofAdministrator(url, pki, "bob")) {
             alice.resource("""

@@ -46,6 +46,7 @@ import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.prometheus.ApplicationMetrics;
 import net.statemesh.launcher.prometheus.Prometheus;
+import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Parts;
 import org.junit.jupiter.api.AfterEach;
@@ -142,8 +143,8 @@ class MetricsHistoryTest {
                 JsonFile.read(MasterProgram.config(folder), MasterFile.class).orElseThrow();
         MasterFile file =
                 new MasterFile(written.stateFolder(), written.listen().subList(0, 1), written.pki(), written.zone());
-        parts.keep(MasterProgram.startApiServer(file, folder.pki()));
-        MasterProgram.install(zone.apiUrl(), folder.pki(), file);
+        parts.keep(EmbeddedApi.start(file, folder.pki()));
+        EmbeddedApi.install(zone.apiUrl(), folder.pki(), file, Programs.manifests(site));
         parts.keep(new RegistryTokens(
                 folder,
                 "api-server",

@@ -42,6 +42,7 @@ import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.machine.FreePorts;
@@ -88,8 +89,8 @@ class RegistryTokensTest {
                 JsonFile.read(MasterProgram.config(folder), MasterFile.class).orElseThrow();
         MasterFile file = new MasterFile(written.stateFolder(), List.of("127.0.0.1:0"), written.pki(), written.zone());
         String url = "https://127.0.0.1:"
-                + PARTS.keep(MasterProgram.startApiServer(file, folder.pki())).port();
-        MasterProgram.install(url, folder.pki(), file);
+                + PARTS.keep(EmbeddedApi.start(file, folder.pki())).port();
+        EmbeddedApi.install(url, folder.pki(), file, Programs.manifests(site));
         administrator = PARTS.keep(RoleClient.of(url, folder.pki(), "admin"));
         realm = "127.0.0.1:"
                 + PARTS.keep(new RegistryTokens(

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import net.statemesh.cluster.service.Priority;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.preflight.RequiredPackage;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.mesh.state.MeshFolder;
 
 /** The mesh's service and packages, on control machines and on nodes. */
@@ -23,10 +23,8 @@ public final class MeshService {
     public static Service of(MeshFolder folder, String... options) throws IOException {
         String[] arguments = Stream.concat(Stream.of("--data", folder.path().toString()), Stream.of(options))
                 .toArray(String[]::new);
-        return Host.product(NAME, "StateMesh WireGuard mesh", NAME, arguments)
-                .reading(folder.configFile())
-                .withPriority(Priority.LIVENESS)
-                .withUnitSettings("KillMode=process");
+        return SharedProcess.MACHINE.adopt(
+                Host.product(NAME, "StateMesh WireGuard mesh", NAME, arguments).reading(folder.configFile()));
     }
 
     public static List<RequiredPackage> packages() {

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.cluster.Sha256;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
@@ -55,12 +57,30 @@ public final class Launch {
      * @param needs where something must listen before it is started
      */
     public ComponentSpec ofProduct(String name, String role, Path config, List<String> needs) throws IOException {
-        return spec(name, product.command(role, config), needs, ComponentVersion.of(product.version(), config));
+        return ofRole(name, List.of(role, "--config", config.toString()), Optional.of(config), needs);
+    }
+
+    /** Returns a process that runs {@code statemesh run WORDS}, and is restarted when its words or its configuration file change. */
+    public ComponentSpec ofRole(String name, List<String> words, Optional<Path> config, List<String> needs)
+            throws IOException {
+        Path workFolder = config.map(Path::getParent).orElse(site.folder().run());
+        return spec(name, product.command(words, workFolder), needs, version(words, config));
+    }
+
+    /** Returns the same role as a component of the shared process with this name. */
+    public ComponentSpec sharing(
+            String process, String name, List<String> words, Optional<Path> config, List<String> needs)
+            throws IOException {
+        return new ComponentSpec(name, words, Map.of(), List.of(), needs, version(words, config)).sharing(process);
+    }
+
+    private String version(List<String> words, Optional<Path> config) throws IOException {
+        return Sha256.of(product.version() + words + (config.isPresent() ? Sha256.of(config.get()) : ""));
     }
 
     /** A program that the machine's packages bring. */
     public ComponentSpec ofPackage(String name, List<String> command, Path config) throws IOException {
-        return spec(name, command, List.of(), ComponentVersion.of(config));
+        return spec(name, command, List.of(), Sha256.of(config));
     }
 
     /** The supervisor; who starts it compares its configuration. */

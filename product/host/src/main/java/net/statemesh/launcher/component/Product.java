@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.launcher.shared.SharedProcess;
 
 /**
  * The packaged product: {@code lib/} (jars), {@code jvm/} (options per role), {@code aot/} (caches per role).
@@ -38,19 +39,29 @@ public record Product(Path root, Path javaHome, String classPath) {
 
     /** Command of a Java process of the zone; needs the environment variable CLASSPATH. */
     public List<String> command(String role, Path config) {
+        return command(
+                List.of(role, "--config", config.toString()),
+                config.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Returns the command of {@code run WORDS}, which unpacks native libraries into {@code workFolder}. */
+    List<String> command(List<String> words, Path workFolder) {
+        String role = words.getFirst();
         List<String> command = new ArrayList<>();
         command.add(javaHome.resolve("bin/java").toString());
-        command.add("@" + root.resolve("jvm").resolve(role + ".args"));
+        Path options = root.resolve("jvm").resolve(role + ".args");
+        command.add("@" + (Files.exists(options) ? options : options.resolveSibling("cli.args")));
         command.addAll(cacheOptions(role));
         // careful machines let nothing run that lies in /tmp, where Netty unpacks its libraries otherwise
-        command.add("-Dio.netty.native.workdir=" + config.toAbsolutePath().getParent());
-        command.addAll(List.of("-D" + ROOT_PROPERTY + "=" + root, MAIN, "run", role, "--config", config.toString()));
+        command.add("-Dio.netty.native.workdir=" + workFolder);
+        command.addAll(List.of("-D" + ROOT_PROPERTY + "=" + root, MAIN, "run"));
+        command.addAll(words);
         return command;
     }
 
     /** As in {@code bin/statemesh}, the roles without a cache of their own share the pages of one that is not relocated. */
     private List<String> cacheOptions(String role) {
-        Path own = root.resolve("aot").resolve(role + ".aot");
+        Path own = root.resolve("aot").resolve((role.equals(SharedProcess.MACHINE.role()) ? "agent" : role) + ".aot");
         Path shared = own.resolveSibling(role.equals(SUPERVISOR) ? "tower.aot" : "controllers.aot");
         if (!cachesFit()) {
             return List.of();

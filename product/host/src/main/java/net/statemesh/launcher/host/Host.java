@@ -34,9 +34,11 @@ public final class Host {
     }
 
     public static Services services() {
-        return hasSystemd()
-                ? new SystemdServices(SERVICES, Path.of("/etc/systemd/system"), Executable::system)
-                : new SupervisedServices(new ZoneFolder(SERVICES), command(SUPERVISOR_ROLE), searchPath());
+        return new SharedServices(
+                hasSystemd()
+                        ? new SystemdServices(SERVICES, Path.of("/etc/systemd/system"), Executable::system)
+                        : new SupervisedServices(new ZoneFolder(SERVICES), command(SUPERVISOR_ROLE), searchPath()),
+                SERVICES);
     }
 
     /** Returns a service that runs {@code statemesh run ROLE ARGUMENTS}. Its revision changes with the version of StateMesh. */
@@ -49,6 +51,12 @@ public final class Host {
                 Map.of("MALLOC_ARENA_MAX", "2"),
                 Product.running().version(),
                 List.of("SuccessExitStatus=143"));
+    }
+
+    /** Returns the words after {@code statemesh run} in a service's command, or none if it runs another program. */
+    public static List<String> roleWords(Service service) {
+        List<String> command = service.command();
+        return command.getFirst().endsWith("/bin/statemesh") ? command.subList(2, command.size()) : List.of();
     }
 
     /** The script finds the class path and the caches at each start, so the command stays valid when the package is upgraded. */

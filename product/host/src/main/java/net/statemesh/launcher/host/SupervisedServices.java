@@ -94,7 +94,10 @@ final class SupervisedServices implements Services {
 
     @Override
     public List<String> log(String name, int lines) {
-        Path log = folder.log(name);
+        return tail(folder.log(name), lines);
+    }
+
+    static List<String> tail(Path log, int lines) {
         return Files.exists(log)
                 ? Command.run(List.of("tail", "--lines=" + lines, log.toString()))
                         .lines()

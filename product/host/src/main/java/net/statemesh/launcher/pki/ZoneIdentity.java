@@ -15,4 +15,13 @@ public record ZoneIdentity(String name, Subject subject, Usage usage, List<Strin
     /** Whoever runs the zone. */
     public static final ZoneIdentity ADMIN =
             new ZoneIdentity("admin", new Subject("admin", "system:masters"), Usage.CLIENT, List.of(), List.of());
+
+    public static ZoneIdentity client(String name, Subject subject) {
+        return new ZoneIdentity(name, subject, Usage.CLIENT, List.of(), List.of());
+    }
+
+    /** Returns the identity of a client that also serves at this address. */
+    public static ZoneIdentity peer(String name, Subject subject, String address) {
+        return new ZoneIdentity(name, subject, Usage.CLIENT_AND_SERVER, List.of(), List.of(address));
+    }
 }

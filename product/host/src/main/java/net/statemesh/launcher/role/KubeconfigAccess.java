@@ -2,6 +2,8 @@
 package net.statemesh.launcher.role;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,10 @@ public final class KubeconfigAccess {
     /** What {@code --kubeconfig} names; without it, the account of the pod that this process is in. */
     public static Config of(RoleOptions options) {
         return options.text("--kubeconfig") == null ? PodAccount.access() : read(options.file("--kubeconfig"));
+    }
+
+    public static KubernetesClient client(RoleOptions options) {
+        return new KubernetesClientBuilder().withConfig(of(options)).build();
     }
 
     /** {@link LauncherErrors#BAD_OPTION} naming the file when it cannot be used. */

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.role;
 
+import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +20,26 @@ public final class RoleLife implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(RoleLife.class.getName());
     private static final long CLOSING_SECONDS = 10;
 
-    private final CountDownLatch signalled = new CountDownLatch(1);
+    private static final ScopedValue<CountDownLatch> STOP = ScopedValue.newInstance();
+    private final CountDownLatch signalled = STOP.orElse(new CountDownLatch(1));
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
-    private final Daemon idleHeap = IdleHeap.start();
+    private final Parts parts = new Parts();
 
     public RoleLife() {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::signal, "signal"));
+        if (!STOP.isBound()) {
+            parts.keep(IdleHeap.start());
+            Runtime.getRuntime().addShutdownHook(new Thread(this::signal, "signal"));
+        }
+    }
+
+    /** Runs a role inside a shared process, where its life ends with {@code stop} instead of a signal. */
+    public static void endingWith(CountDownLatch stop, Callable<?> role) throws Exception {
+        ScopedValue.where(STOP, stop).call(role::call);
+    }
+
+    public boolean isSignalledWithin(Duration time) throws InterruptedException {
+        return signalled.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     public void untilSignalled() throws InterruptedException {
@@ -41,7 +56,7 @@ public final class RoleLife implements AutoCloseable {
         signalled.await();
         Throwable failure = failed.get();
         if (failure != null) {
-            throw new IllegalStateException("a part of this process could not start", failure);
+            throw new IllegalStateException("a part of this component failed", failure);
         }
     }
 
@@ -58,7 +73,7 @@ public final class RoleLife implements AutoCloseable {
 
     @Override
     public void close() {
-        idleHeap.close();
+        parts.close();
         closed.countDown();
     }
 }

@@ -2,13 +2,16 @@
 package net.statemesh.launcher.supervisor;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts starts after the first one, since {@code up}
  * @param version of the program and configuration it was started with
  * @param lastExit why it ended last time
+ * @param sharedProcess the name of the process in which it runs as a thread, or null if it has its own
  */
 public record ComponentRecord(
         String name,
@@ -34,7 +38,8 @@ public record ComponentRecord(
         List<String> command,
         int restarts,
         String version,
-        @Nullable Exit lastExit) {
+        @Nullable Exit lastExit,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sharedProcess) {
     private static final Logger LOG = Logger.getLogger(ComponentRecord.class.getName());
 
     public ComponentRecord {
@@ -42,11 +47,40 @@ public record ComponentRecord(
         version = Objects.requireNonNullElse(version, "");
     }
 
+    public ComponentRecord(
+            String name,
+            long pid,
+            long startTicks,
+            String since,
+            List<String> command,
+            int restarts,
+            String version,
+            @Nullable Exit lastExit) {
+        this(name, pid, startTicks, since, command, restarts, version, lastExit, null);
+    }
+
     /** The end of a process: ISO 8601 instant, and the reason in words. */
     public record Exit(String at, String reason) {}
 
-    /** What is known about a component; a record that is damaged says nothing, and its process is found otherwise. */
+    /** Reads a component's record. The restarts and the last exit of a shared process also count for its components. */
     public static Optional<ComponentRecord> read(ZoneFolder folder, String component) throws IOException {
+        Optional<ComponentRecord> own = stored(folder, component);
+        String process = own.map(ComponentRecord::sharedProcess).orElse(null);
+        return process == null
+                ? own
+                : stored(folder, process).map(own.get()::within).or(() -> own);
+    }
+
+    private ComponentRecord within(ComponentRecord process) {
+        Exit latest = Stream.concat(exit().stream(), process.exit().stream())
+                .max(Comparator.comparing(exit -> Instant.parse(exit.at())))
+                .orElse(null);
+        return new ComponentRecord(
+                name, pid, startTicks, since, command, restarts + process.restarts, version, latest, sharedProcess);
+    }
+
+    /** Reads a record as it is stored. A damaged one counts as absent, and its process is found otherwise. */
+    public static Optional<ComponentRecord> stored(ZoneFolder folder, String component) throws IOException {
         try {
             return JsonFile.read(folder.componentRecord(component), ComponentRecord.class);
         } catch (StateMeshException e) {
@@ -61,7 +95,8 @@ public record ComponentRecord(
     }
 
     /** A component whose process was just started. */
-    static ComponentRecord started(ComponentSpec spec, long pid, Instant now, int restarts, @Nullable Exit lastExit) {
+    public static ComponentRecord started(
+            ComponentSpec spec, long pid, Instant now, int restarts, @Nullable Exit lastExit) {
         ProcessIdentity process = ProcessTable.identify(pid).orElse(new ProcessIdentity(pid, 0));
         return new ComponentRecord(
                 spec.name(),
@@ -71,7 +106,8 @@ public record ComponentRecord(
                 spec.command(),
                 restarts,
                 spec.version(),
-                lastExit);
+                lastExit,
+                spec.sharedProcess());
     }
 
     public ProcessIdentity process() {
@@ -83,8 +119,8 @@ public record ComponentRecord(
         return pid > 0 && ProcessTable.isAlive(process());
     }
 
-    ComponentRecord ended(Exit exit) {
-        return new ComponentRecord(name, 0, 0, since, command, restarts, version, exit);
+    public ComponentRecord ended(Exit exit) {
+        return new ComponentRecord(name, 0, 0, since, command, restarts, version, exit, sharedProcess);
     }
 
     public Optional<Exit> exit() {

@@ -25,7 +25,6 @@ final class Supervised {
     private static final long NEEDS_POLL_MILLIS = 50;
     private static final long POWER_POLL_MILLIS = 200;
     private static final long GRACE_MILLIS = 10_000;
-    private static final Duration STARTS_AFTER_LIMIT = Duration.ofMinutes(1);
 
     private final ComponentSpec spec;
     private final ZoneFolder folder;
@@ -53,11 +52,20 @@ final class Supervised {
 
     /** As it is now; from any thread. */
     ComponentRecord record() {
-        return record;
+        try {
+            return spec.sharedProcess() == null
+                    ? record
+                    : ComponentRecord.read(folder, name()).orElse(record);
+        } catch (IOException e) {
+            return record;
+        }
     }
 
     /** Takes over a process that still runs from before if it is what is wanted now, else starts one. */
     void adoptOrStart() throws IOException {
+        if (spec.sharedProcess() != null) {
+            return; // Its process runs it and keeps its record.
+        }
         Optional<ComponentRecord> known =
                 ComponentRecord.read(folder, spec.name()).filter(ComponentRecord::isAlive);
         if (known.filter(running -> running.version().equals(spec.version())).isPresent()) {
@@ -95,20 +103,11 @@ final class Supervised {
         if (Files.exists(folder.powerOff(spec.name())) || isAsleep()) {
             pause = RestartPause.FRESH;
             later(POWER_POLL_MILLIS, this::startWhenNeedsAreMet);
-        } else if (spec.needs().stream().allMatch(Listening::at) && !waitsForOthers()) {
+        } else if (spec.canStart(startedBefore, Duration.between(Instant.parse(record.since()), clock.instant()))) {
             start();
         } else {
             later(NEEDS_POLL_MILLIS, this::startWhenNeedsAreMet);
         }
-    }
-
-    private boolean waitsForOthers() {
-        return !startedBefore
-                && Duration.between(Instant.parse(record.since()), clock.instant())
-                                .abs()
-                                .compareTo(STARTS_AFTER_LIMIT)
-                        < 0
-                && !spec.startsAfter().stream().allMatch(Listening::at);
     }
 
     private void start() {

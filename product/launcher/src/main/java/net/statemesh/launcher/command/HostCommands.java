@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Session;
@@ -14,6 +15,8 @@ import net.statemesh.cluster.upstream.PinnedReleases;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.shared.SharedProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -83,7 +86,7 @@ public final class HostCommands {
         @Override
         public Integer call() throws IOException {
             List<Service> services = select(session, command, names);
-            Host.services().start(services);
+            Host.services().start(services.stream().map(Programs::upgraded).toList());
             services.forEach(service -> session.console().done("started " + service.name()));
             return 0;
         }
@@ -142,9 +145,10 @@ public final class HostCommands {
                 throw new StateMeshException(
                         LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", List.of(), List.of("use 1 or more"));
             }
-            Host.services()
-                    .log(select(session, command, List.of(name)).getFirst().name(), lines)
-                    .forEach(session.console()::result);
+            boolean isProcess = Stream.of(SharedProcess.values())
+                    .anyMatch(process -> process.role().equals(name));
+            select(session, command, isProcess ? List.of() : List.of(name));
+            Host.services().log(name, lines).forEach(session.console()::result);
             return 0;
         }
     }

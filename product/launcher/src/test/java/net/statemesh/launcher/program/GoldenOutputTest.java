@@ -11,14 +11,20 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.cluster.service.Service;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.Allocatable;
+import net.statemesh.join.protocol.NodeAssignment;
+import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
@@ -28,6 +34,8 @@ import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ChainRecord.ValidatorRecord;
 import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
@@ -72,10 +80,11 @@ class GoldenOutputTest {
         new ZonePki(folder, zone, Clock.systemUTC(), new SecureRandom()).ensure(Programs.identities(site));
         Programs.writeFiles(site);
 
-        Launch launch = new Launch(site, new Product(Path.of("/product"), Path.of("/java"), "lib/*"), "/bin");
+        Launch launch = new Launch(site, new Product(Path.of("src/main/product"), Path.of("/java"), "lib/*"), "/bin");
         for (ComponentSpec spec : Programs.supervised(site, launch).components()) {
             lines.add(spec.name());
             add("command", List.of(String.join(" ", spec.command())));
+            add("shares", Stream.ofNullable(spec.sharedProcess()).toList());
             add("needs", spec.needs());
             add("starts after", spec.startsAfter());
         }
@@ -114,6 +123,32 @@ class GoldenOutputTest {
         addFiles();
 
         assertGolden("control-machine.txt");
+    }
+
+    @Test
+    void enrolledNode() throws IOException {
+        NodePaths paths = new NodePaths(root.resolve("etc"), root.resolve("data"), root.resolve("kubelet"));
+        PrivateFile.write(paths.towerConfig(), "{}");
+        NodeFolder.State state = new NodeFolder.State(
+                1,
+                new ZoneProfile(
+                        "prod",
+                        "10.32.0.0/11",
+                        Base64.getEncoder().encodeToString(new byte[32]),
+                        List.of(new ZoneProfile.Control("192.0.2.1", "10.32.0.1")),
+                        "192.0.2.1:5000",
+                        List.of()),
+                new NodeAssignment("id", "a", "10.32.4.1", "10.32.32.0/24", new Allocatable(4000, 8L << 30)));
+        Placement.EnrolledNode node =
+                new Placement.EnrolledNode(paths, state, Map.of("--allow-smtp", "true"), false, false);
+
+        Programs.configure(node, true).forEach(this::add);
+        add(
+                "before the mesh connects",
+                Programs.configure(node, false).stream().map(Service::name).toList());
+        addFiles();
+
+        assertGolden("enrolled-node.txt");
     }
 
     @Test
@@ -160,7 +195,7 @@ class GoldenOutputTest {
                 String name = root.relativize(file).toString();
                 if (!name.matches("pki/.*|control.json|.*\\.crt")) {
                     boolean isShown =
-                            name.matches(".*\\.(json|yml)") && !name.matches(".*/(network|agent).json|mesh/.*");
+                            name.matches(".*\\.(json|yml)") && !name.matches(".*/(network|agent).json|.*mesh/.*");
                     lines.add(name + " " + PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
                             + (isShown ? " " + Files.readString(file).strip().replaceAll("\\s+", " ") : ""));
                 }
@@ -170,8 +205,10 @@ class GoldenOutputTest {
 
     private void assertGolden(String name) throws IOException {
         String actual = (String.join("\n", lines) + "\n")
+                .replace("src/main/product", "/product")
                 .replace(root.toRealPath().toString(), "ROOT")
                 .replace(Product.running().root() + "/", "/product/")
+                .replaceAll("-----BEGIN[^\"]*", "CERTIFICATE")
                 .replaceAll("\\p{XDigit}{64}", "DIGEST");
         if (Boolean.getBoolean("regenerate")) {
             Files.writeString(GOLDEN.resolve(name), actual);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
@@ -105,8 +106,9 @@ public final class VirtualNode {
         requirePower("its Tower Service is stopped");
         String tower = TowerProgram.component(node.name());
         Files.write(folder.powerOff(tower), new byte[0]);
+        // A tower that an earlier release has started has its own process, which does not follow the marker.
         ComponentRecord.read(folder, tower)
-                .filter(ComponentRecord::isAlive)
+                .filter(running -> running.sharedProcess() == null && running.isAlive())
                 .flatMap(running -> ProcessHandle.of(running.pid()))
                 .ifPresent(ProcessHandle::destroy);
         return new NodeState(
@@ -199,6 +201,8 @@ public final class VirtualNode {
     }
 
     private static List<Path> marks(ZoneFolder folder, String node) {
-        return Programs.onNode(node).stream().map(folder::powerOff).toList();
+        return Stream.concat(Programs.onNode(node).stream(), Stream.of(Programs.sharedProcessOn(node)))
+                .map(folder::powerOff)
+                .toList();
     }
 }

@@ -17,7 +17,6 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.volumes.ProjectVolumes;
-import net.statemesh.cluster.service.InstalledServices;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.LauncherErrors;
@@ -27,6 +26,7 @@ import net.statemesh.launcher.down.Leftovers;
 import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.host.SharedServices;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
@@ -83,7 +83,7 @@ public final class StatusReport {
                 zone.httpPort(),
                 memoryOfAll(),
                 certificatesExpire().map(Instant::toString).orElse(""),
-                components,
+                withShares(components),
                 nodes,
                 problems,
                 volumes,
@@ -113,7 +113,7 @@ public final class StatusReport {
                 zone.httpPort(),
                 memoryOfAll(),
                 "",
-                components,
+                withShares(components),
                 nodes,
                 problems,
                 volumes);
@@ -125,7 +125,7 @@ public final class StatusReport {
             problems.add(machine.name() + " was powered off: statemesh dev node start " + machine.name());
         }
         List<ComponentStatus> all = new ArrayList<>();
-        for (Service service : new InstalledServices(machine.services().root()).all()) {
+        for (Service service : SharedServices.installedIn(machine.services().root())) {
             String name = machine.name() + "/" + service.name();
             ComponentStatus status = ComponentRecord.read(machine.services(), service.name())
                     .map(record -> describe(name, record, off))
@@ -189,6 +189,26 @@ public final class StatusReport {
                             : notRunning(name, status.lastExit()));
         }
         return status;
+    }
+
+    /** Components of one process get equal shares of its memory and CPU time, so that the rows add up. */
+    private static List<ComponentStatus> withShares(List<ComponentStatus> components) {
+        return components.stream()
+                .map(one -> {
+                    long sharing = components.stream()
+                            .filter(other -> other.pid() == one.pid())
+                            .count();
+                    return new ComponentStatus(
+                            one.name(),
+                            one.state(),
+                            one.pid(),
+                            one.since(),
+                            one.restarts(),
+                            one.memoryBytes() / sharing,
+                            one.cpuMillis() / sharing,
+                            one.lastExit());
+                })
+                .toList();
     }
 
     private static ComponentStatus stopped(String name) {

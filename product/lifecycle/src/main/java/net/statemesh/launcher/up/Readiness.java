@@ -84,7 +84,12 @@ final class Readiness {
     }
 
     private void refuseIfHopeless(String component) throws IOException {
-        Optional<ComponentRecord> record = ComponentRecord.read(folder, component);
+        for (ComponentSpec spec : components) {
+            if (spec.name().equals(component) && spec.sharedProcess() != null) {
+                refuseIfHopeless(spec.sharedProcess());
+            }
+        }
+        Optional<ComponentRecord> record = ComponentRecord.stored(folder, component);
         if (record.isPresent()
                 && record.get().restarts() >= HOPELESS_RESTARTS
                 && record.get().lastExit() != null

@@ -86,7 +86,7 @@ class ProgramsTest {
 
     @Test
     void eachProgramOfTheProductHasOptionsForItsRuntime() throws IOException {
-        Launch launch = new Launch(site, new Product(root, root, "lib/*"), "/bin");
+        Launch launch = new Launch(site, new Product(JVM.getParent(), root, "lib/*"), "/bin");
         Set<String> wanted = new TreeSet<>(Set.of("supervisor", "controllers", "member", "console"));
         for (ComponentSpec spec : Programs.supervised(site, launch).components()) {
             spec.command().stream()
@@ -94,7 +94,7 @@ class ProgramsTest {
                     .map(word -> Path.of(word).getFileName().toString().replace(".args", ""))
                     .forEach(wanted::add);
         }
-        assertThat(wanted).contains("master", "agent", "ingress");
+        assertThat(wanted).contains("master", "machine-components", "ingress").doesNotContain("cli");
         assertThat(wanted)
                 .allSatisfy(role -> assertThat(JVM.resolve(role + ".args")).exists());
     }

@@ -54,7 +54,7 @@ class RegionRegistrationTest {
     void aZoneIsRegisteredOnlyWithoutAnOverlap() throws IOException {
         ControlMachine machine = TestMachines.established(root, Instant.now());
         ZoneFolder folder = machine.folder();
-        new ControlChain(machine).configure();
+        new ValidatorProgram().onControlMachine(machine).getFirst().configure();
         Path home = folder.chain().resolve("validator-1");
         List<String> ports =
                 FreePorts.several(2).stream().map(port -> "127.0.0.1:" + port).toList();

@@ -7,13 +7,17 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.ZoneElection;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.join.client.EnrollmentClient;
@@ -21,12 +25,19 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.invitation.NodeInvitation;
+import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.preflight.RequiredPackage;
+import net.statemesh.launcher.program.Placement;
+import net.statemesh.launcher.program.Programs;
 import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.mesh.status.MeshControl;
 import net.statemesh.node.preflight.Capabilities;
 import net.statemesh.node.preflight.Check.Verdict;
+import net.statemesh.node.preflight.Kvm;
 import net.statemesh.node.preflight.Preflight;
 import net.statemesh.node.registration.NodeDescription;
 import net.statemesh.tower.Operator;
@@ -34,6 +45,12 @@ import net.statemesh.tower.Operator;
 /** Joins this machine with an invitation of format 2. Every step can be repeated, so the same command resumes or repairs a join. */
 public final class EnrolledJoin {
     private static final Duration MESH_TIMEOUT = Duration.ofSeconds(90);
+    private static final List<RequiredPackage> PACKAGES = Stream.concat(
+                    RequiredPackage.ALL.stream()
+                            .filter(each -> !Set.of("busybox-static", "apache2-bin", "docker-registry", "catatonit")
+                                    .contains(each.name())),
+                    MeshService.packages().stream())
+            .toList();
 
     /**
      * The options of {@code node join}.
@@ -75,13 +92,21 @@ public final class EnrolledJoin {
             NodeFolder.State state = enroll(client, zone, offer, hardware);
             settings.store();
             Files.deleteIfExists(EnrolledLeave.DRAINED);
-            NodeComponents components = new NodeComponents(folder, state, settings);
-            services.start(components.mesh(), components.node(), components.containerd());
+            Placement.EnrolledNode node = new Placement.EnrolledNode(
+                    NodePaths.MACHINE,
+                    state,
+                    settings.network(),
+                    !settings.cgroupRoot().isEmpty(),
+                    Kvm.works());
+            services.start(Programs.configure(node, false));
             awaitMesh();
             steps.done("mesh", "connected as " + state.grant().address());
-            services.start(components.network(), components.kubelet(kubelet, machine), components.storage());
+            services.start(Stream.concat(
+                            Programs.configure(node, true).stream(),
+                            Stream.of(kubelet(kubelet, state, settings, machine)))
+                    .toList());
             awaitReady();
-            return Optional.of(registerTower(zone, operatorKey));
+            return Optional.of(registerTower(zone, node, operatorKey));
         }
     }
 
@@ -101,7 +126,7 @@ public final class EnrolledJoin {
 
     /** Precedes the enrollment, so that a failed download leaves the invitation unused. */
     private Path install(Optional<Path> binaries) throws IOException {
-        Host.requirePackages(NodeComponents.PACKAGES, options.installPackages(), text -> steps.doing("packages", text));
+        Host.requirePackages(PACKAGES, options.installPackages(), text -> steps.doing("packages", text));
         return new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("kubelet", text))
                 .install(List.of("kubelet"), binaries)
                 .resolve("kubelet");
@@ -132,6 +157,29 @@ public final class EnrolledJoin {
             steps.warn("enrolled", "the grant differs from this machine's offer; a change needs a new invitation");
         }
         return state;
+    }
+
+    /** A new grant changes the environment, which restarts the kubelet. */
+    private Service kubelet(Path executable, NodeFolder.State state, NodeSettings settings, Allocatable machine)
+            throws IOException {
+        Path config = folder.path().resolve("kubelet.json");
+        PrivateFile.write(
+                config,
+                new KubeletConfiguration(
+                                folder, state, machine, Host.hasSystemd(), settings.cgroupRoot(), Kubelet.resolver())
+                        .render());
+        RegistryCredentials credentials = new RegistryCredentials(
+                folder.path().resolve("credentials"), state.zone().registry());
+        List<String> command = new ArrayList<>(List.of(
+                executable.toString(),
+                "--config=" + config,
+                "--kubeconfig=" + folder.kubeconfig(),
+                "--hostname-override=" + state.grant().name(),
+                "--node-ip=" + state.grant().address()));
+        command.addAll(credentials.install());
+        return Service.of(NodeServices.KUBELET, "kubelet", command)
+                .reading(config, credentials.config())
+                .withEnvironment("STATEMESH_GRANT", state.grant().id());
     }
 
     /** The short timeout reveals a blocked port. A machine that needed long to start the service also gets longer to connect. */
@@ -185,15 +233,15 @@ public final class EnrolledJoin {
     }
 
     /** Comes last, because the zone's own chain is reached through the mesh. */
-    private Join.Joined registerTower(ZoneProfile zone, Optional<SigningKey> operatorKey)
+    private Join.Joined registerTower(ZoneProfile zone, Placement.EnrolledNode node, Optional<SigningKey> operatorKey)
             throws IOException, InterruptedException {
         String nodeKey = TowerKeys.nodeAddress().orElseThrow();
         if (zone.rpc().isEmpty()) {
             steps.done("tower", "none is needed, because the zone has no elections");
             return new Join.Joined(zone.name(), invitation.node(), "", nodeKey, 0, "");
         }
-        TowerSeat tower =
-                new TowerSeat(zone.name(), invitation.node(), zone.rpc(), steps, new HostTower(services, zone.rpc()));
+        TowerSeat tower = new TowerSeat(
+                zone.name(), invitation.node(), zone.rpc(), steps, new HostTower(services, Optional.of(node)));
         tower.check(operatorKey);
         Operator operator = tower.keys(operatorKey);
         recordMembership(zone, operator.address().toString());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import net.statemesh.client.KeyFile;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Messages;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.machine.Ipv4Range;
@@ -35,7 +36,7 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
                         membership.node(),
                         membership.rpc(),
                         steps,
-                        new HostTower(services, membership.rpc()));
+                        new HostTower(services, Optional.empty()));
                 steps.attempt("tower", force, tower::giveUp);
                 tower.forget();
             }
@@ -68,15 +69,9 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
             throws IOException, InterruptedException {
         services.remove(NodeServices.KUBELET);
         steps.attempt("pods", force, Kubelet::removePods);
-        FilesDriver.removeMounts(FilesDriver.cacheBeside(Places.DATA.resolve("storage")));
+        FilesDriver.removeMounts(FilesDriver.cacheBeside(NodePaths.MACHINE.storage()));
         removeFolder(Places.KUBELET);
-        List.of(
-                        NodeServices.STORAGE,
-                        NodeServices.CONTAINERD,
-                        NodeServices.NETWORK,
-                        NodeServices.NODE,
-                        NodeServices.MESH)
-                .forEach(services::remove);
+        services.removeAll();
         if (state.isPresent()) {
             NetworkService.remove(
                     Places.NETWORK, Places.CNI, Ipv4Range.of(state.get().grant().podRange()));

@@ -15,11 +15,10 @@ import net.statemesh.launcher.mesh.MeshService;
 /** Starts, watches and removes the host services of an enrolled machine. */
 final class NodeServices {
     static final String MESH = MeshService.NAME;
-    static final String NODE = "node-service";
+
     static final String NETWORK = "network";
-    static final String CONTAINERD = "containerd";
+
     static final String KUBELET = "kubelet";
-    static final String STORAGE = "storage";
 
     private static final int MAX_RESTARTS = 4;
     private static final int LOG_LINES = 12;
@@ -31,8 +30,8 @@ final class NodeServices {
         return "statemesh host logs " + name;
     }
 
-    void start(Service... wanted) throws IOException {
-        services.start(List.of(wanted));
+    void start(List<Service> wanted) throws IOException {
+        services.start(wanted);
         for (Service service : wanted) {
             restartsAtStart.put(service.name(), services.state(service.name()).restarts());
         }
@@ -44,6 +43,11 @@ final class NodeServices {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Removes all services, in the reverse order of their installation. */
+    void removeAll() throws IOException {
+        services.installed().reversed().forEach(service -> remove(service.name()));
     }
 
     /** Fails if any service that was started here keeps exiting. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.process.Command;
@@ -14,7 +15,7 @@ import net.statemesh.tower.Operator;
 
 /** The keys in the tower's folder. One that may hold money is never overwritten. */
 final class TowerKeys {
-    static final Path NODE = Places.TOWER.resolve(Operator.NODE_KEY);
+    static final Path NODE = NodePaths.MACHINE.nodeKey();
     static final String USER = "statemesh-tower";
     private static final Path OPERATOR = Places.TOWER.resolve(Operator.OPERATOR_KEY);
 

@@ -54,6 +54,17 @@ public record Service(
         return new Service(name, description, command, environment, next, unitSettings);
     }
 
+    /** Puts these words before its command. They must name a program that executes the remaining words. */
+    public Service wrappedIn(String... words) {
+        return new Service(
+                name,
+                description,
+                Stream.concat(Stream.of(words), command.stream()).toList(),
+                environment,
+                revision,
+                unitSettings);
+    }
+
     public Service withEnvironment(String variable, String value) {
         Map<String, String> extended = new TreeMap<>(environment);
         extended.put(variable, value);

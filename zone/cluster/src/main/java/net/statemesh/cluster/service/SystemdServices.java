@@ -4,6 +4,7 @@ package net.statemesh.cluster.service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
@@ -60,8 +61,27 @@ public final class SystemdServices implements Services {
             run("systemctl", "disable", "--now", UnitFile.name(name));
             Files.delete(units.resolve(UnitFile.name(name)));
             run("systemctl", "daemon-reload");
+        } else if (isAlias(name)) {
+            Files.delete(units.resolve(UnitFile.name(name)));
+            run("systemctl", "daemon-reload");
         }
         installed.remove(name);
+    }
+
+    @Override
+    public void alias(String name, String service) throws IOException {
+        Path unit = units.resolve(UnitFile.name(name));
+        if (!Files.exists(unit, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createSymbolicLink(unit, Path.of(UnitFile.name(service)));
+            run("systemctl", "daemon-reload");
+        }
+    }
+
+    /** A unit that the administrator has masked is a link too. */
+    private boolean isAlias(String name) throws IOException {
+        Path unit = units.resolve(UnitFile.name(name));
+        return Files.isSymbolicLink(unit)
+                && Files.readSymbolicLink(unit).toString().endsWith(".service");
     }
 
     private boolean hasUnit(String name) throws IOException {

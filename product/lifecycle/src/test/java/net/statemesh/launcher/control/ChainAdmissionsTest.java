@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.program;
+package net.statemesh.launcher.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +13,8 @@ import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.MissingAdmission;
 import net.statemesh.evm.type.Address;
-import net.statemesh.launcher.control.TestMachines;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
@@ -30,7 +30,10 @@ class ChainAdmissionsTest {
     @Test
     void registryFollowsANodeThatIsReinstalledAndRenamed(@TempDir Path root) throws IOException {
         ZoneFolder folder = new ZoneFolder(root);
-        new ControlChain(TestMachines.established(root, Instant.now())).configure();
+        new ValidatorProgram()
+                .onControlMachine(TestMachines.established(root, Instant.now()))
+                .getFirst()
+                .configure();
         Path home = folder.chain().resolve("validator-1");
         List<String> addresses =
                 FreePorts.several(2).stream().map(port -> "127.0.0.1:" + port).toList();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.program;
+package net.statemesh.launcher.registry;
 
 import java.time.Duration;
 import java.time.Instant;

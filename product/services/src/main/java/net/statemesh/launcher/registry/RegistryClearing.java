@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.program;
+package net.statemesh.launcher.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,12 +30,13 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.images.RegistryStorage;
 import net.statemesh.zone.cache.ChangeHandler;
+import net.statemesh.zone.install.Change.Action;
 
 /**
  * Garbage-collects the images that no application, release or pod names. It runs when a release is deleted, and hourly for images that were
  * pushed but never used. All images of a project are removed with its namespace.
  */
-final class RegistryClearing implements AutoCloseable {
+public final class RegistryClearing implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RegistryClearing.class.getName());
     private static final String RELEASES = "/apis/" + ApiGroup.API_VERSION + "/releases";
     private static final List<String> NAMING =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.program;
+package net.statemesh.launcher.control;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -34,7 +34,6 @@ import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
-import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.machine.Parts;
 import net.statemesh.validator.genesis.DevNetwork;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Registers a zone on its own chain, and admits there the nodes that it has enrolled. On a shared chain, the zone's owner does this with
  * {@code statemesh chain zones}.
  */
-final class ChainAdmissions {
+public final class ChainAdmissions {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final long GAS = 2_000_000;
     private static final Logger LOG = Logger.getLogger(ChainAdmissions.class.getName());
@@ -59,7 +58,7 @@ final class ChainAdmissions {
         this.zone = zone;
     }
 
-    static void start(ControlMachine machine, KubernetesClient client, Parts parts) {
+    public static void start(ControlMachine machine, KubernetesClient client, Parts parts) {
         ChainAdmissions admissions = new ChainAdmissions(
                 new ChainClient("http://127.0.0.1:" + ControlMachine.CHAIN_PORT),
                 KeyFile.read(machine.folder().accountKey()),

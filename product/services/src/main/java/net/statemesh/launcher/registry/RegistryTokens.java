@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.launcher.program;
+package net.statemesh.launcher.registry;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,16 +22,15 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.prometheus.MetricsHistory;
 import net.statemesh.launcher.prometheus.Prometheus;
-import net.statemesh.launcher.registry.TokenService;
 import net.statemesh.zone.install.RegistryRoles;
 
 /** Connects the registry with its token service, which runs in the master's process. */
-final class RegistryTokens implements AutoCloseable {
+public final class RegistryTokens implements AutoCloseable {
     /** On the zone's underlay address. */
-    static final int PORT = 10_280;
+    public static final int PORT = 10_280;
 
     /** With it the token service calls the API server. */
-    static final ZoneIdentity REVIEWER = new ZoneIdentity(
+    public static final ZoneIdentity REVIEWER = new ZoneIdentity(
             "registry-auth", new Subject(RegistryRoles.TOKEN_SERVICE_USER), Usage.CLIENT, List.of(), List.of());
 
     private static final String SIGNER = "registry-token";
@@ -40,7 +39,8 @@ final class RegistryTokens implements AutoCloseable {
     private final TokenService service;
 
     /** @param serverIdentity the name of a server certificate that is valid for {@code address} */
-    RegistryTokens(ZoneFolder folder, String serverIdentity, InetSocketAddress address, String apiUrl, String registry)
+    public RegistryTokens(
+            ZoneFolder folder, String serverIdentity, InetSocketAddress address, String apiUrl, String registry)
             throws IOException {
         api = new ApiClient(new Kubeconfig(
                 URI.create(apiUrl),
@@ -64,17 +64,17 @@ final class RegistryTokens implements AutoCloseable {
         }
     }
 
-    RegistryTokens serving(OnDemandImages images) {
+    public RegistryTokens serving(OnDemandImages images) {
         service.serveImages(images);
         return this;
     }
 
-    int port() {
+    public int port() {
         return service.port();
     }
 
     /** The {@code auth} section of the registry's configuration. Creates the signing key if the zone has none yet. */
-    static String configuration(ZoneFolder folder, String hostAndPort) {
+    public static String configuration(ZoneFolder folder, String hostAndPort) {
         signingKey(folder);
         return """
                 auth:
