@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
-import java.util.Set;
+import net.statemesh.client.RpcFilter;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
@@ -20,29 +20,7 @@ public final class ChainRpc {
     private static final int MAX_BATCH = 20;
     private static final int MAX_CONCURRENT = 8;
     private static final int MAX_BODY_BYTES = 256 << 10;
-
-    /** These methods keep no state in the node, and run no tracer. */
-    private static final Set<String> METHODS = Set.of(
-            "eth_blockNumber",
-            "eth_call",
-            "eth_chainId",
-            "eth_estimateGas",
-            "eth_feeHistory",
-            "eth_gasPrice",
-            "eth_getBalance",
-            "eth_getBlockByHash",
-            "eth_getBlockByNumber",
-            "eth_getCode",
-            "eth_getLogs",
-            "eth_getStorageAt",
-            "eth_getTransactionByHash",
-            "eth_getTransactionCount",
-            "eth_getTransactionReceipt",
-            "eth_maxPriorityFeePerGas",
-            "eth_sendRawTransaction",
-            "eth_syncing",
-            "net_version",
-            "statemesh_status");
+    private static final RpcFilter FILTER = RpcFilter.WALLETS;
 
     private final Permits permits = new Permits(MAX_CONCURRENT, "chain requests");
     private final ZoneAccess zone;
@@ -68,15 +46,11 @@ public final class ChainRpc {
             List<JsonNode> calls = body.isArray() ? body.valueStream().toList() : List.of(body);
             if (calls.size() > MAX_BATCH
                     || !calls.stream()
-                            .allMatch(
-                                    call -> METHODS.contains(call.path("method").asText()))) {
+                            .allMatch(call -> FILTER.allows(call.path("method").asText()))) {
                 ObjectNode refusal = Json.object().put("jsonrpc", "2.0").set("id", body.get("id"));
                 refusal.putObject("error")
                         .put("code", -32_601)
-                        .put(
-                                "message",
-                                "Send at most " + MAX_BATCH + " calls, of these methods: "
-                                        + METHODS.stream().sorted().toList());
+                        .put("message", "Send at most " + MAX_BATCH + " calls, of these methods: " + FILTER.methods());
                 exchange.send(refusal);
             } else {
                 // The node gets the tree that was checked, so that a repeated key cannot name another method.

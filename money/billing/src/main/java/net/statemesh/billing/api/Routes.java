@@ -2,6 +2,7 @@
 package net.statemesh.billing.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.escrow.Accounting;
 import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.client.RpcFilter;
+import net.statemesh.payments.evm.Rpc;
 import net.statemesh.payments.settle.Settlement.Response;
 
 /**
@@ -68,9 +71,9 @@ public final class Routes {
     Response respond(Request request) {
         if (request.method().equals("POST") && request.path().equals("/v1/chain")) {
             limited(authentications, () -> Caller.of(request, client));
-            ChainProxy proxy = new ChainProxy(
-                    accounting.ownChain().orElseThrow(() -> notFound(request)).rpc());
-            return limited(chainRequests, () -> ok(proxy.forward(request)));
+            Rpc chain =
+                    accounting.ownChain().orElseThrow(() -> notFound(request)).rpc();
+            return limited(chainRequests, () -> ok(forward(request, chain)));
         }
         if (request.path().equals(PAYMENTS + "/chain")) {
             if (!potReadRate.take(System.nanoTime())) {
@@ -188,6 +191,24 @@ public final class Routes {
             Thread.currentThread().interrupt();
         }
         throw unavailable("The billing service is busy.");
+    }
+
+    /** Customers outside the mesh cannot reach the zone's own chain. */
+    private static JsonNode forward(Request request, Rpc chain) {
+        String method = request.text("method");
+        if (!RpcFilter.TRANSACTIONS.allows(method)) {
+            throw BillingErrors.invalid("method", method, String.join(", ", RpcFilter.TRANSACTIONS.methods()));
+        }
+        JsonNode params = request.field("params");
+        if (!params.isArray() && !params.isMissingNode()) {
+            throw BillingErrors.invalid("params", params.toString(), "a JSON array");
+        }
+        try {
+            JsonNode response = chain.exchange(method, params.valueStream().toArray());
+            return response instanceof ObjectNode object ? object.set("id", request.field("id")) : response;
+        } catch (StateMeshException _) {
+            throw unavailable("The zone's chain does not respond.");
+        }
     }
 
     private static Response ok(JsonNode body) {
