@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.payments.evm;
 
-import static com.esaulpaugh.headlong.abi.Address.toChecksumAddress;
-
+import net.statemesh.contracts.AddressChecksum;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 
@@ -15,7 +14,7 @@ public final class Hex {
         if (!text.matches("0x[0-9a-fA-F]{40}")) {
             throw new IllegalArgumentException("an address is 0x followed by 40 hexadecimal digits");
         }
-        if (!text.matches("0x([0-9a-f]+|[0-9A-F]+)") && !toChecksumAddress(text).equals(text)) {
+        if (AddressChecksum.isWrong(text)) {
             throw new IllegalArgumentException("the checksum of " + text + " is wrong, so it is probably mistyped");
         }
         return Address.ofHex(text);
