@@ -6,7 +6,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryViews;
@@ -112,15 +112,7 @@ public record ChainState(
     }
 
     private Bytes call(Address sender, SystemContract contract, Word valueWei, Bytes input) {
-        Map<String, String> call = Map.of(
-                "from",
-                sender.toString(),
-                "to",
-                contract.address().toString(),
-                "value",
-                "0x" + valueWei.toBigInteger().toString(16),
-                "input",
-                input.toString());
+        JsonNode call = Submission.message(sender, Optional.of(contract.address()), valueWei.toBigInteger(), input);
         return Bytes.ofHex(node.call("eth_call", call, tag()).asText());
     }
 

@@ -12,11 +12,12 @@ import net.statemesh.client.ChainClientErrors;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.MissingAdmission;
+import net.statemesh.client.Submission;
+import net.statemesh.client.Submission.Fees;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerCalls;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -121,7 +122,7 @@ public final class Operator {
 
     /** Returns the balance that {@link #register} needs: the minimum balance, the bond and the maximum gas cost. */
     public static BigInteger neededWei(ChainState chain) {
-        BigInteger gas = maxFee(chain).multiply(BigInteger.valueOf(GAS_LIMIT));
+        BigInteger gas = Fees.current(chain.node()::call, GAS_LIMIT).maxCostWei();
         return chain.towers()
                 .rules()
                 .minBalanceWei()
@@ -168,7 +169,7 @@ public final class Operator {
     /** Sends a transaction without waiting for its receipt. Repeating it for the same state is safe. */
     void offer(ChainState chain, Bytes input, Word valueWei, Bid bid) {
         try {
-            send(chain, input, valueWei, chain.nonce(address()), bid);
+            send(chain, input, valueWei, bid);
         } catch (StateMeshException e) {
             // These errors mean that a transaction already has this nonce.
             if (Stream.of("already known", "replacement transaction underpriced", "nonce too low")
@@ -184,8 +185,7 @@ public final class Operator {
      */
     private void transact(ChainState chain, Bytes input, Word valueWei) {
         Bid bid = chain.node().awaitNonePending(address(), STUCK_AFTER) ? Bid.USUAL : Bid.URGENT;
-        ChainState now = ChainState.at(chain.node());
-        String hash = send(now, input, valueWei, now.nonce(address()), bid);
+        String hash = send(ChainState.at(chain.node()), input, valueWei, bid);
         if (!chain.node().awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.REFUSED,
@@ -195,23 +195,12 @@ public final class Operator {
         }
     }
 
-    private String send(ChainState chain, Bytes input, Word valueWei, long nonce, Bid bid) {
+    private String send(ChainState chain, Bytes input, Word valueWei, Bid bid) {
+        long nonce = chain.nonce(address());
         chain.tryOut(address(), valueWei, input); // Simulate first, because a reverted transaction costs gas.
-        BigInteger maxFee = maxFee(chain);
-        Bytes signed = new TransactionDraft(
-                        chain.chainId(),
-                        nonce,
-                        Word.of(bid.tip(maxFee)),
-                        Word.of(maxFee),
-                        GAS_LIMIT,
-                        Optional.of(SystemContracts.TIME_TOWERS.address()),
-                        valueWei,
-                        input)
-                .sign(key);
-        return chain.node().call("eth_sendRawTransaction", signed.toString()).asText();
-    }
-
-    private static BigInteger maxFee(ChainState chain) {
-        return chain.node().number("eth_gasPrice").shiftLeft(1);
+        Optional<Address> to = Optional.of(SystemContracts.TIME_TOWERS.address());
+        Submission submission = new Submission(chain.node()::call, key, to, valueWei.toBigInteger(), input);
+        Fees fees = Fees.current(submission.node(), GAS_LIMIT);
+        return submission.send(submission.sign(chain.chainId(), nonce, fees.withTip(bid.tip(fees.maxFeeWei()))));
     }
 }

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import net.statemesh.cli.Session;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
+import net.statemesh.client.Submission;
 import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryCalls;
 import net.statemesh.directory.Registration;
@@ -45,17 +47,9 @@ public final class RegistryAccount {
 
     /** Throws if the registry would refuse these calls. It changes nothing. */
     public void check(List<Bytes> calls) {
-        sender.client()
-                .call(
-                        "eth_call",
-                        Map.of(
-                                "from",
-                                sender.address().toString(),
-                                "to",
-                                ContractsV2.REGISTRY.address().toString(),
-                                "input",
-                                RegistryCalls.multicall(calls).toString()),
-                        "latest");
+        Optional<Address> to = Optional.of(ContractsV2.REGISTRY.address());
+        JsonNode call = Submission.message(sender.address(), to, BigInteger.ZERO, RegistryCalls.multicall(calls));
+        sender.client().call("eth_call", call, "latest");
     }
 
     /** Makes all calls or none, and waits for the result. */

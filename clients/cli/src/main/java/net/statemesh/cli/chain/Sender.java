@@ -5,18 +5,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
+import net.statemesh.client.Submission;
 import net.statemesh.contracts.SystemContract;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
-import net.statemesh.evm.type.Word;
 
 /**
  * Signs and sends the transactions of one account. A call that would fail is refused by the estimate, before it costs
@@ -32,32 +30,8 @@ record Sender(Session session, ChainClient client, SigningKey signer) {
 
     /** Returns the hash of the transaction, without waiting for it. */
     String submit(Address recipient, BigInteger wei, Bytes input, long marginGas) {
-        String from = signer.address().toString();
-        BigInteger gas = client.number(
-                "eth_estimateGas",
-                Map.of(
-                        "from",
-                        from,
-                        "to",
-                        recipient.toString(),
-                        "value",
-                        "0x" + wei.toString(16),
-                        "input",
-                        input.toString()));
-        BigInteger price = client.number("eth_gasPrice");
-        Bytes signed = new TransactionDraft(
-                        client.number("eth_chainId").longValue(),
-                        client.number("eth_getTransactionCount", from, "pending")
-                                .longValue(),
-                        Word.ZERO,
-                        Word.of(price.shiftLeft(
-                                1)), // The price may rise before the next block. Only the actual price is paid.
-                        gas.longValue() + marginGas,
-                        Optional.of(recipient),
-                        Word.of(wei),
-                        input)
-                .sign(signer);
-        String hash = client.call("eth_sendRawTransaction", signed.toString()).asText();
+        Submission submission = new Submission(client::call, signer, Optional.of(recipient), wei, input);
+        String hash = submission.send(submission.estimate(marginGas));
         session.console().progress("sent " + hash);
         return hash;
     }

@@ -2,6 +2,7 @@
 package net.statemesh.console.login;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,6 +17,7 @@ import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.SignedText;
+import net.statemesh.client.Submission;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.zone.ZoneAccess;
@@ -105,15 +107,9 @@ final class WalletSignIn {
                 .map(node -> {
                     String arguments = HexFormat.of()
                             .formatHex(Abi.encode("(bytes32,bytes)", SignedText.digest(text), Bytes.ofHex(signature)));
-                    Map<String, String> call = Map.of(
-                            "from",
-                            Address.ZERO.toString(),
-                            "to",
-                            wallet.toString(),
-                            "gas",
-                            MAX_GAS,
-                            "data",
-                            IS_VALID_SIGNATURE + arguments);
+                    Bytes input = Bytes.ofHex(IS_VALID_SIGNATURE + arguments);
+                    ObjectNode call = Submission.message(Address.ZERO, Optional.of(wallet), BigInteger.ZERO, input)
+                            .put("gas", MAX_GAS);
                     return node.exchange("eth_call", call, "latest")
                             .path("result")
                             .asText()

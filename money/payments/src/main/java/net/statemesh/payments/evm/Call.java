@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.payments.evm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,14 +16,5 @@ import net.statemesh.evm.type.Bytes;
 public record Call(Optional<Address> to, Bytes input, BigInteger wei, Function<String, Optional<String>> errors) {
     public static Call payment(Address to, BigInteger wei) {
         return new Call(Optional.of(to), Bytes.EMPTY, wei, _ -> Optional.empty());
-    }
-
-    ObjectNode from(Address sender) {
-        ObjectNode call = Json.object()
-                .put("from", sender.toString())
-                .put("data", input.toString())
-                .put("value", "0x" + wei.toString(16));
-        to.ifPresent(address -> call.put("to", address.toString()));
-        return call;
     }
 }

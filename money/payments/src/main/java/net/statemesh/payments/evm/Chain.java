@@ -11,6 +11,7 @@ import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainClientErrors;
+import net.statemesh.client.Submission;
 import net.statemesh.daemon.Backoff;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.type.Address;
@@ -85,8 +86,8 @@ public record Chain(Rpc rpc, String tag) {
 
     /** Runs a call without a transaction, and throws {@link PaymentErrors#REVERTED} if it fails. */
     public Bytes simulate(Address sender, Call call) {
-        return Bytes.ofHex(result(rpc.exchange("eth_call", call.from(sender), tag), call.errors())
-                .asText());
+        JsonNode message = Submission.message(sender, call.to(), call.wei(), call.input());
+        return Bytes.ofHex(explaining(call).call("eth_call", message, tag).asText());
     }
 
     JsonNode submit(Bytes signed) {
@@ -135,9 +136,8 @@ public record Chain(Rpc rpc, String tag) {
                 List.of("look the transaction up before you send it again"));
     }
 
-    long estimateGas(Address sender, Call call) {
-        return ChainClient.number(result(rpc.exchange("eth_estimateGas", call.from(sender)), call.errors()))
-                .longValue();
+    Submission.Node explaining(Call call) {
+        return (method, params) -> result(rpc.exchange(method, params), call.errors());
     }
 
     public JsonNode request(String method, Object... params) {

@@ -5,9 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import net.statemesh.client.Submission;
+import net.statemesh.client.Submission.Fees;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -54,29 +55,16 @@ public final class Transactor {
 
     /** Waits until the call has succeeded, and returns its receipt. */
     public synchronized JsonNode send(Call call) {
-        long gas = chain.estimateGas(address(), call) + MARGIN_GAS;
-        BigInteger tip = chain.number("eth_maxPriorityFeePerGas");
-        BigInteger price = chain.number("eth_gasPrice").shiftLeft(1).max(tip);
-        BigInteger cost = price.multiply(BigInteger.valueOf(gas)).add(call.wei());
+        Submission submission = new Submission(chain.explaining(call), key, call.to(), call.wei(), call.input());
+        Fees fees = submission.estimate(MARGIN_GAS).withTip(chain.number("eth_maxPriorityFeePerGas"));
+        BigInteger cost = fees.maxCostWei().add(call.wei());
         if (chain.balanceWei(address()).compareTo(cost) < 0) {
             throw PaymentErrors.error(
                     PaymentErrors.INSUFFICIENT,
                     "The account " + address() + " cannot pay for gas on chain " + chain.id() + ".",
                     "send it at least " + cost + " wei of that chain's coin");
         }
-        long nonce = chain.number("eth_getTransactionCount", address().toString(), nonceTag)
-                .longValue();
-        Bytes signed = new TransactionDraft(
-                        chain.id(),
-                        nonce,
-                        Word.of(tip),
-                        Word.of(price),
-                        gas,
-                        call.to(),
-                        Word.of(call.wei()),
-                        call.input())
-                .sign(key);
-        return chain.submit(signed);
+        return chain.submit(submission.sign(nonceTag, fees));
     }
 
     /** Deploys a contract unless it exists. Its address depends only on the code, the arguments and the salt. */
