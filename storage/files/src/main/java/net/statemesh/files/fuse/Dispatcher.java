@@ -14,6 +14,7 @@ import net.statemesh.files.model.Extent;
 import net.statemesh.files.model.Inode;
 import net.statemesh.files.model.Quota;
 import net.statemesh.files.model.Request;
+import net.statemesh.machine.Fuse;
 
 /**
  * Translates each request into a call of {@link Operations}. The offsets are those of the request's structure in
@@ -43,37 +44,38 @@ final class Dispatcher {
         NameRequests names = new NameRequests(fs, in, out, fs.cacheDeadline());
         FileRequests files = new FileRequests(fs, in, out);
         switch (in.opcode()) {
-            case Opcode.LOOKUP -> out.entry(fs.lookup(in.node(), in.name(0)), names.deadline());
-            case Opcode.GETATTR -> out.attributes(fs.attributes(in.node()), names.deadline());
-            case Opcode.SETATTR -> names.setAttributes();
-            case Opcode.READLINK -> out.bytes(fs.attributes(in.node()).target());
-            case Opcode.SYMLINK -> names.make(in.name(0), Inode.SYMLINK | 0777, 0, in.secondName(0));
-            case Opcode.MKNOD -> names.make(in.name(16), in.u32(0), in.u32(4), Bytes.EMPTY);
-            case Opcode.MKDIR -> names.make(in.name(8), Inode.DIRECTORY | in.u32(0), 0, Bytes.EMPTY);
-            case Opcode.CREATE -> files.open(names.create());
-            case Opcode.UNLINK, Opcode.RMDIR ->
-                fs.change(in.unique(), new Request.Remove(in.node(), in.name(0), in.opcode() == Opcode.RMDIR));
-            case Opcode.RENAME -> names.rename(8, 0);
-            case Opcode.RENAME2 -> names.rename(16, in.u32(8));
-            case Opcode.LINK -> names.link();
-            case Opcode.OPENDIR -> out.zeros(16);
-            case Opcode.READDIR, Opcode.READDIRPLUS -> names.list(in.opcode() == Opcode.READDIRPLUS);
-            case Opcode.SETXATTR -> names.setXattr();
-            case Opcode.REMOVEXATTR -> fs.change(in.unique(), new Request.SetXattr(in.node(), in.name(0), null, 0));
-            case Opcode.GETXATTR -> names.getXattr();
-            case Opcode.LISTXATTR -> names.listXattrs();
-            case Opcode.OPEN -> files.openExisting();
-            case Opcode.READ -> out.skip(fs.read(in.node(), in.u64(0), in.u64(8), out.space(in.u32(16))));
-            case Opcode.WRITE -> files.write();
-            case Opcode.FALLOCATE -> files.allocate();
-            case Opcode.FLUSH -> fs.close(in.node(), in.u64(0), in.u64(16));
-            case Opcode.FSYNC -> fs.sync(in.node(), in.u64(0));
-            case Opcode.RELEASE -> fs.release(in.node(), in.u64(0));
-            case Opcode.GETLK -> files.testLock();
-            case Opcode.SETLK, Opcode.SETLKW -> files.lock(in.opcode() == Opcode.SETLKW, isInterrupted);
-            case Opcode.STATFS -> statfs(fs.usage(), out);
+            case Fuse.LOOKUP -> out.entry(fs.lookup(in.node(), in.name(0)), names.deadline());
+            case Fuse.GETATTR -> out.attributes(fs.attributes(in.node()), names.deadline());
+            case Fuse.SETATTR -> names.setAttributes();
+            case Fuse.READLINK -> out.bytes(fs.attributes(in.node()).target());
+            case Fuse.SYMLINK -> names.make(in.name(0), Inode.SYMLINK | 0777, 0, in.secondName(0));
+            case Fuse.MKNOD -> names.make(in.name(16), in.u32(0), in.u32(4), Bytes.EMPTY);
+            case Fuse.MKDIR -> names.make(in.name(8), Inode.DIRECTORY | in.u32(0), 0, Bytes.EMPTY);
+            case Fuse.CREATE -> files.open(names.create());
+            case Fuse.UNLINK, Fuse.RMDIR ->
+                fs.change(in.unique(), new Request.Remove(in.node(), in.name(0), in.opcode() == Fuse.RMDIR));
+            case Fuse.RENAME -> names.rename(8, 0);
+            case Fuse.RENAME2 -> names.rename(16, in.u32(8));
+            case Fuse.LINK -> names.link();
+            case Fuse.OPENDIR -> out.zeros(16);
+            case Fuse.READDIR, Fuse.READDIRPLUS -> names.list(in.opcode() == Fuse.READDIRPLUS);
+            case Fuse.SETXATTR -> names.setXattr();
+            case Fuse.REMOVEXATTR -> fs.change(in.unique(), new Request.SetXattr(in.node(), in.name(0), null, 0));
+            case Fuse.GETXATTR -> names.getXattr();
+            case Fuse.LISTXATTR -> names.listXattrs();
+            case Fuse.OPEN -> files.openExisting();
+            case Fuse.READ ->
+                out.skip(fs.read(in.node(), in.u64(0), in.u64(Fuse.OFFSET_AT), out.space(in.u32(Fuse.LENGTH_AT))));
+            case Fuse.WRITE -> files.write();
+            case Fuse.FALLOCATE -> files.allocate();
+            case Fuse.FLUSH -> fs.close(in.node(), in.u64(0), in.u64(16));
+            case Fuse.FSYNC -> fs.sync(in.node(), in.u64(0));
+            case Fuse.RELEASE -> fs.release(in.node(), in.u64(0));
+            case Fuse.GETLK -> files.testLock();
+            case Fuse.SETLK, Fuse.SETLKW -> files.lock(in.opcode() == Fuse.SETLKW, isInterrupted);
+            case Fuse.STATFS -> statfs(fs.usage(), out);
             // Every change of a directory is durable when it returns.
-            case Opcode.FSYNCDIR, Opcode.RELEASEDIR, Opcode.DESTROY -> {}
+            case Fuse.FSYNCDIR, Fuse.RELEASEDIR, Fuse.DESTROY -> {}
             default -> throw Errno.ENOSYS.exception();
         }
     }
@@ -83,9 +85,9 @@ final class Dispatcher {
      * that opening the file system needs.
      */
     private static boolean respondEarly(Incoming in, Outgoing out) {
-        if (in.opcode() == Opcode.STATFS) {
+        if (in.opcode() == Fuse.STATFS) {
             statfs(new Operations.Usage(0, 0, Quota.NONE), out);
-        } else if (in.opcode() == Opcode.GETATTR && in.node() == Inode.ROOT && in.uid() == 0) {
+        } else if (in.opcode() == Fuse.GETATTR && in.node() == Inode.ROOT && in.uid() == 0) {
             out.attributes(UNOPENED_ROOT, System.nanoTime());
         }
         return out.payloadBytes() > 0;
@@ -94,7 +96,7 @@ final class Dispatcher {
     private Operations opened(Incoming in) {
         try {
             // No process waits for RELEASE, and the kernel does not repeat it.
-            return in.opcode() == Opcode.RELEASE
+            return in.opcode() == Fuse.RELEASE
                     ? operations.get()
                     : operations.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException _) {

@@ -6,6 +6,7 @@ import java.util.function.LongPredicate;
 import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.Extent;
 import net.statemesh.files.model.RangeLock;
+import net.statemesh.machine.Fuse;
 
 /** Decodes the requests for open files. */
 record FileRequests(Operations fs, Incoming in, Outgoing out) {
@@ -15,8 +16,6 @@ record FileRequests(Operations fs, Incoming in, Outgoing out) {
     private static final int WRITE_FROM_PAGE_CACHE = 1;
     private static final int LK_FLOCK = 1;
     private static final int KEEP_SIZE = 1;
-    private static final int PUNCH_HOLE = 2;
-    private static final int ZERO_RANGE = 16;
     private static final List<RangeLock.Mode> LOCK_TYPES =
             List.of(RangeLock.Mode.SHARED, RangeLock.Mode.EXCLUSIVE, RangeLock.Mode.UNLOCKED);
 
@@ -34,23 +33,24 @@ record FileRequests(Operations fs, Incoming in, Outgoing out) {
 
     void write() {
         boolean append = (in.u32(32) & O_APPEND) != 0 && (in.u32(20) & WRITE_FROM_PAGE_CACHE) == 0;
-        fs.write(in.node(), in.u64(0), in.u64(8), in.data(40, in.u32(16)), append);
-        out.u32(in.u32(16)).u32(0);
+        int length = in.u32(Fuse.LENGTH_AT);
+        fs.write(in.node(), in.u64(0), in.u64(Fuse.OFFSET_AT), in.data(Fuse.WRITE_DATA_AT, length), append);
+        out.u32(length).u32(0);
     }
 
     void allocate() {
-        int mode = in.u32(24);
-        if ((mode & ~(KEEP_SIZE | PUNCH_HOLE | ZERO_RANGE)) != 0) {
+        int mode = in.u32(Fuse.FALLOCATE_MODE_AT);
+        if ((mode & ~(KEEP_SIZE | Fuse.ZEROING_MODES)) != 0) {
             throw Errno.EOPNOTSUPP.exception();
         }
-        long end = in.u64(8) + in.u64(16);
+        long end = in.u64(Fuse.OFFSET_AT) + in.u64(Fuse.LENGTH_AT);
         if (end > Extent.MAX_FILE_BYTES) {
             throw Errno.EFBIG.exception();
         }
         fs.allocate(
                 in.node(),
                 in.u64(0),
-                (mode & (PUNCH_HOLE | ZERO_RANGE)) == 0 ? null : Extent.hole(in.u64(8), end),
+                (mode & Fuse.ZEROING_MODES) == 0 ? null : Extent.hole(in.u64(Fuse.OFFSET_AT), end),
                 (mode & KEEP_SIZE) == 0 ? end : 0);
     }
 

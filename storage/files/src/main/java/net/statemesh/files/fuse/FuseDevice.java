@@ -6,28 +6,23 @@ import java.lang.foreign.Arena;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import net.statemesh.files.model.Bytes;
+import net.statemesh.machine.Fuse;
 
 /** The descriptor of a mounted {@code /dev/fuse}: the initial negotiation, and notifications to the kernel. */
 public final class FuseDevice implements KernelCache {
     static final int MAX_IO_BYTES = 1 << 20;
 
-    private static final int MAJOR = 7;
-    private static final int MINOR = 31;
     private static final int INIT_BUFFER_BYTES = 16 << 10;
     private static final int MAX_BACKGROUND = 64;
     private static final int CONGESTION_THRESHOLD = 48;
-    private static final int PAGE_BYTES = 4096;
     private static final int NOTIFICATION_BYTES = 512;
     private static final int NOTIFY_INVAL_INODE = 2;
     private static final int NOTIFY_INVAL_ENTRY = 3;
 
-    private static final int ASYNC_READ = 1;
     private static final int POSIX_LOCKS = 1 << 1;
-    private static final int BIG_WRITES = 1 << 5;
     private static final int FLOCK_LOCKS = 1 << 10;
     private static final int DO_READDIRPLUS = 1 << 13;
     private static final int PARALLEL_DIROPS = 1 << 18;
-    private static final int MAX_PAGES = 1 << 22;
     private static final int CACHE_SYMLINKS = 1 << 23;
 
     final int descriptor;
@@ -50,24 +45,15 @@ public final class FuseDevice implements KernelCache {
                     return false;
                 }
             }
-            int wanted = ASYNC_READ
-                    | BIG_WRITES
+            int wanted = Fuse.BASE_FEATURES
                     | DO_READDIRPLUS
                     | PARALLEL_DIROPS
-                    | MAX_PAGES
                     | CACHE_SYMLINKS
                     | (sharedLocks ? POSIX_LOCKS | FLOCK_LOCKS : 0);
-            Outgoing out = new Outgoing(arena.allocate(NOTIFICATION_BYTES, Long.BYTES));
-            out.u32(MAJOR)
-                    .u32(MINOR)
-                    .u32(init.u32(8))
-                    .u32(wanted & init.u32(12))
-                    .u16(MAX_BACKGROUND)
-                    .u16(CONGESTION_THRESHOLD);
-            out.u32(MAX_IO_BYTES)
-                    .u32(1)
-                    .u16(MAX_IO_BYTES / PAGE_BYTES)
-                    .zeros(34)
+            byte[] body =
+                    Fuse.init(init.u32(8), wanted & init.u32(12), MAX_BACKGROUND, CONGESTION_THRESHOLD, MAX_IO_BYTES);
+            new Outgoing(arena.allocate(NOTIFICATION_BYTES, Long.BYTES))
+                    .bytes(new Bytes(body))
                     .send(descriptor, init.unique(), 0);
             return true;
         }

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.model.LruCache;
+import net.statemesh.machine.Fuse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,14 +174,14 @@ public final class FuseServer {
 
     private void serve(MemorySegment slot, Incoming in, Outgoing out) {
         int opcode = in.opcode();
-        if (opcode == Opcode.FORGET || opcode == Opcode.BATCH_FORGET || opcode == Opcode.INTERRUPT) {
-            if (opcode == Opcode.INTERRUPT) {
+        if (!Fuse.needsReply(opcode)) {
+            if (opcode == Fuse.INTERRUPT) {
                 interrupt(in.u64(0));
             }
             slot.set(ValueLayout.JAVA_INT, 0, 0);
             return;
         }
-        int waits = opcode == Opcode.SETLKW ? 1 : 0;
+        int waits = opcode == Fuse.SETLKW ? 1 : 0;
         waitingForLocks.addAndGet(waits);
         try {
             dispatcher.execute(in, out.clear());
@@ -202,7 +203,7 @@ public final class FuseServer {
 
     private void respond(MemorySegment slot, Outgoing out, int errno) {
         long unique = new Incoming(slot).unique();
-        slot.set(ValueLayout.JAVA_INT, 4, RESPONDING);
+        slot.set(ValueLayout.JAVA_INT, Fuse.OPCODE_AT, RESPONDING);
         out.send(device.descriptor, unique, -errno);
         slot.set(ValueLayout.JAVA_INT, 0, 0);
     }

@@ -2,7 +2,6 @@
 package net.statemesh.files.fuse;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
@@ -10,8 +9,8 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import net.statemesh.machine.CLibrary;
 
 /** The functions of the C library that FUSE needs. Each returns its result, or the negated error number. */
 @SuppressWarnings("restricted") // The signatures are those of the manual pages on 64-bit Linux.
@@ -24,7 +23,6 @@ final class Libc {
     /** The default action of this signal is none, and the JVM does not use it. */
     private static final long SIGURG = 23;
 
-    private static final Linker LINKER = Linker.nativeLinker();
     private static final ThreadLocal<MemorySegment> ERRNO =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
 
@@ -52,7 +50,7 @@ final class Libc {
      * one that does nothing.
      */
     static void interrupt(long thread) {
-        call(SIGNAL, SIGURG, LINKER.defaultLookup().findOrThrow("getpid").address());
+        call(SIGNAL, SIGURG, CLibrary.symbol("getpid").address());
         call(SIGINTERRUPT, SIGURG, 1L);
         call(PTHREAD_KILL, thread, SIGURG);
     }
@@ -118,11 +116,6 @@ final class Libc {
     }
 
     private static MethodHandle function(String name, MemoryLayout result, int words) {
-        MemoryLayout[] parameters =
-                Collections.nCopies(words, ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new);
-        return LINKER.downcallHandle(
-                LINKER.defaultLookup().findOrThrow(name),
-                FunctionDescriptor.of(result, parameters),
-                Linker.Option.captureCallState("errno"));
+        return CLibrary.function(name, CLibrary.words(result, words), Linker.Option.captureCallState("errno"));
     }
 }

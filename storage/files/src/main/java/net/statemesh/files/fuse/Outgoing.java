@@ -5,10 +5,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import net.statemesh.files.model.Bytes;
 import net.statemesh.files.model.Inode;
+import net.statemesh.machine.Fuse;
 
 /** Builds a message to the kernel: {@code fuse_out_header}, then the structures of {@code <linux/fuse.h>}. */
 final class Outgoing {
-    static final int HEADER_BYTES = 16;
     static final int ENTRY_BYTES = 128;
 
     private static final long NANOS = 1_000_000_000;
@@ -16,24 +16,19 @@ final class Outgoing {
     private static final int PREFERRED_IO_BYTES = 128 << 10;
 
     private final MemorySegment buffer;
-    private long position = HEADER_BYTES;
+    private long position = Fuse.OUT_HEADER_BYTES;
 
     Outgoing(MemorySegment buffer) {
         this.buffer = buffer;
     }
 
     int payloadBytes() {
-        return (int) position - HEADER_BYTES;
+        return (int) position - Fuse.OUT_HEADER_BYTES;
     }
 
     Outgoing clear() {
-        position = HEADER_BYTES;
+        position = Fuse.OUT_HEADER_BYTES;
         return this;
-    }
-
-    Outgoing u16(int value) {
-        buffer.set(ValueLayout.JAVA_SHORT, position, (short) value);
-        return skip(Short.BYTES);
     }
 
     Outgoing u32(long value) {
@@ -110,7 +105,7 @@ final class Outgoing {
     long send(int descriptor, long unique, int status) {
         buffer.set(ValueLayout.JAVA_INT, 0, (int) position);
         buffer.set(ValueLayout.JAVA_INT, 4, status);
-        buffer.set(ValueLayout.JAVA_LONG, 8, unique);
+        buffer.set(ValueLayout.JAVA_LONG, Fuse.UNIQUE_AT, unique);
         return Libc.write(descriptor, buffer, position);
     }
 }

@@ -4,6 +4,7 @@ package net.statemesh.storage.disk;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static net.statemesh.machine.CLibrary.function;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** System calls that the JDK does not expose. */
-@SuppressWarnings("restricted") // the signatures follow the man pages
 public final class Libc {
     private static final int CLOCK_BOOTTIME = 7;
     private static final int WRITE_ONLY_CLOSE_ON_EXEC = 02000001;
@@ -86,10 +86,5 @@ public final class Libc {
         } catch (Throwable e) {
             throw new AssertionError("a call into libc throws nothing", e);
         }
-    }
-
-    private static MethodHandle function(String name, FunctionDescriptor signature, Linker.Option... options) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import net.statemesh.machine.Fuse;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.fuse.RequestRing.Entry;
 import net.statemesh.storage.fuse.VolumeFile.Reply;
@@ -36,8 +37,6 @@ public final class FuseServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FuseServer.class);
     private static final int F_SETFL = 4;
     private static final int O_NONBLOCK = 04000;
-    private static final int UNIQUE_AT = 8;
-    private static final int REPLY_HEADER_BYTES = 16;
 
     private final Parts resources = new Parts();
     private final AttachedVolume volume;
@@ -150,7 +149,7 @@ public final class FuseServer implements AutoCloseable {
             return;
         }
         ByteBuffer request = entry.bytes();
-        if (!VolumeFile.needsReply(request)) {
+        if (!Fuse.needsReply(request.getInt(Fuse.OPCODE_AT))) {
             entry.release();
         } else if (entry.isApplied()) {
             reply(entry, VolumeFile.applied(request));
@@ -179,12 +178,12 @@ public final class FuseServer implements AutoCloseable {
     }
 
     private void reply(Entry entry, Reply reply) {
-        int length = REPLY_HEADER_BYTES + reply.body().length;
+        int length = Fuse.OUT_HEADER_BYTES + reply.body().length;
         ByteBuf out = PooledByteBufAllocator.DEFAULT.directBuffer(length);
         try {
             out.writeIntLE(length)
                     .writeIntLE(-reply.error())
-                    .writeLongLE(entry.bytes().getLong(UNIQUE_AT))
+                    .writeLongLE(entry.bytes().getLong(Fuse.UNIQUE_AT))
                     .writeBytes(reply.body());
             ByteBuffer bytes = out.internalNioBuffer(0, length);
             connection.write(bytes, bytes.position(), bytes.limit());

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.block.store.Geometry;
+import net.statemesh.machine.Fuse;
 import net.statemesh.storage.head.AttachedVolume;
 
 /**
@@ -31,33 +32,13 @@ final class VolumeFile {
     private static final int ENOSYS = 38;
     private static final int EOPNOTSUPP = 95;
 
-    private static final int FORGET = 2;
-    private static final int GETATTR = 3;
-    private static final int OPEN = 14;
-    private static final int READ = 15;
-    private static final int WRITE = 16;
-    private static final int STATFS = 17;
-    private static final int RELEASE = 18;
-    private static final int INIT = 26;
-    private static final int INTERRUPT = 36;
-    private static final int BATCH_FORGET = 42;
-    private static final int FALLOCATE = 43;
+    private static final int OFFSET_AT = Fuse.IN_HEADER_BYTES + Fuse.OFFSET_AT;
+    private static final int LENGTH_AT = Fuse.IN_HEADER_BYTES + Fuse.LENGTH_AT;
+    private static final int FALLOCATE_MODE_AT = Fuse.IN_HEADER_BYTES + Fuse.FALLOCATE_MODE_AT;
+    private static final int WRITE_DATA_AT = Fuse.IN_HEADER_BYTES + Fuse.WRITE_DATA_AT;
 
-    private static final int OPCODE_AT = 4;
-    private static final int OFFSET_AT = 48;
-    private static final int LENGTH_AT = 56;
-    private static final int FALLOCATE_MODE_AT = 64;
-    private static final int WRITE_DATA_AT = 80;
-
-    private static final int PROTOCOL_MAJOR = 7;
-    private static final int PROTOCOL_MINOR = 31;
-    /** FUSE_ASYNC_READ, FUSE_BIG_WRITES, FUSE_ASYNC_DIO and FUSE_MAX_PAGES. */
-    private static final int FEATURES = 1 | 1 << 5 | 1 << 15 | 1 << 22;
-
+    private static final int ASYNC_DIO = 1 << 15;
     private static final int FOPEN_DIRECT_IO = 1;
-    /** FALLOC_FL_PUNCH_HOLE and FALLOC_FL_ZERO_RANGE. */
-    private static final int ZEROING_MODES = 0x02 | 0x10;
-
     private static final int OWNER_ONLY_FILE = 0100600;
     private static final int BLOCK_BYTES = Geometry.STANDARD.blockBytes();
     private static final long MAX_ZEROED_BYTES = 4L << 30;
@@ -69,19 +50,16 @@ final class VolumeFile {
         this.volume = volume;
     }
 
-    static boolean needsReply(ByteBuffer request) {
-        int opcode = request.getInt(OPCODE_AT);
-        return opcode != FORGET && opcode != BATCH_FORGET && opcode != INTERRUPT;
-    }
-
     /** Whether performing the request twice could overwrite newer data. */
     static boolean changesData(ByteBuffer request) {
-        return request.getInt(OPCODE_AT) == WRITE || request.getInt(OPCODE_AT) == FALLOCATE;
+        return request.getInt(Fuse.OPCODE_AT) == Fuse.WRITE || request.getInt(Fuse.OPCODE_AT) == Fuse.FALLOCATE;
     }
 
     /** The reply to a change that has taken effect. */
     static Reply applied(ByteBuffer request) {
-        return request.getInt(OPCODE_AT) == WRITE ? reply(body(8).putInt(request.getInt(LENGTH_AT))) : Reply.OK;
+        return request.getInt(Fuse.OPCODE_AT) == Fuse.WRITE
+                ? reply(body(8).putInt(request.getInt(LENGTH_AT)))
+                : Reply.OK;
     }
 
     /**
@@ -89,17 +67,17 @@ final class VolumeFile {
      * without asking.
      */
     CompletableFuture<Reply> perform(ByteBuffer request) {
-        return switch (request.getInt(OPCODE_AT)) {
-            case READ -> read(request.getLong(OFFSET_AT), request.getInt(LENGTH_AT));
-            case WRITE -> write(request);
-            case FALLOCATE ->
+        return switch (request.getInt(Fuse.OPCODE_AT)) {
+            case Fuse.READ -> read(request.getLong(OFFSET_AT), request.getInt(LENGTH_AT));
+            case Fuse.WRITE -> write(request);
+            case Fuse.FALLOCATE ->
                 zero(request.getLong(OFFSET_AT), request.getLong(LENGTH_AT), request.getInt(FALLOCATE_MODE_AT));
-            case INIT -> now(init());
-            case GETATTR -> now(attributes());
-            case OPEN -> now(reply(body(16).putLong(0).putInt(FOPEN_DIRECT_IO)));
+            case Fuse.INIT -> now(init());
+            case Fuse.GETATTR -> now(attributes());
+            case Fuse.OPEN -> now(reply(body(16).putLong(0).putInt(FOPEN_DIRECT_IO)));
             // The loop device takes its discard granularity from the block size.
-            case STATFS -> now(reply(body(80).putInt(40, BLOCK_BYTES).putInt(48, BLOCK_BYTES)));
-            case RELEASE -> now(Reply.OK);
+            case Fuse.STATFS -> now(reply(body(80).putInt(40, BLOCK_BYTES).putInt(48, BLOCK_BYTES)));
+            case Fuse.RELEASE -> now(Reply.OK);
             default -> now(Reply.error(ENOSYS));
         };
     }
@@ -140,7 +118,7 @@ final class VolumeFile {
     }
 
     private CompletableFuture<Reply> zero(long offset, long length, int mode) {
-        if ((mode & ZEROING_MODES) == 0) {
+        if ((mode & Fuse.ZEROING_MODES) == 0) {
             return now(Reply.error(EOPNOTSUPP));
         }
         if ((offset | length) % BLOCK_BYTES != 0 || length > MAX_ZEROED_BYTES || offset > volume.sizeBytes() - length) {
@@ -150,16 +128,9 @@ final class VolumeFile {
     }
 
     private static Reply init() {
-        short background = RequestRing.MAX_REQUESTS;
-        return reply(body(64).putInt(PROTOCOL_MAJOR)
-                .putInt(PROTOCOL_MINOR)
-                .putInt(0) // max_readahead
-                .putInt(FEATURES)
-                .putShort(background)
-                .putShort(background) // congestion_threshold
-                .putInt(RequestRing.MAX_WRITE_BYTES)
-                .putInt(1) // time_gran
-                .putShort((short) (RequestRing.MAX_WRITE_BYTES / BLOCK_BYTES))); // max_pages
+        int background = RequestRing.MAX_REQUESTS;
+        return new Reply(
+                0, Fuse.init(0, Fuse.BASE_FEATURES | ASYNC_DIO, background, background, RequestRing.MAX_WRITE_BYTES));
     }
 
     private static Reply attributes() {

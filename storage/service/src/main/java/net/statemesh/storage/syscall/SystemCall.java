@@ -3,15 +3,13 @@ package net.statemesh.storage.syscall;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Locale;
+import net.statemesh.machine.CLibrary;
 import net.statemesh.machine.Parts;
 
 /**
@@ -41,13 +39,9 @@ public enum SystemCall {
     private static final int PRIVATE_ANONYMOUS = 0x22;
     private static final int EINTR = 4;
     private static final int WORDS = 6;
-    private static final MethodHandle CALL = Linker.nativeLinker()
-            .downcallHandle(
-                    Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_LONG,
-                            Collections.nCopies(1 + WORDS, ValueLayout.JAVA_LONG)
-                                    .toArray(MemoryLayout[]::new)),
+    private static final MethodHandle CALL = CLibrary.function(
+                    "syscall",
+                    CLibrary.words(ValueLayout.JAVA_LONG, 1 + WORDS),
                     Linker.Option.firstVariadicArg(1),
                     Linker.Option.captureCallState("errno"))
             .asSpreader(long[].class, WORDS);
