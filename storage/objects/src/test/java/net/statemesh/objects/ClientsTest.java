@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.TrustManager;
 import net.statemesh.identity.PemFiles;
-import net.statemesh.identity.Trust;
 import net.statemesh.machine.SystemProgram;
+import net.statemesh.machine.Tls;
 import net.statemesh.objects.protocol.Hashes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,7 +168,7 @@ class ClientsTest extends ServerTest {
         Files.createDirectories(home.resolve("down/sub"));
         try (S3Client sdk = TestServer.sdk(proxy.endpoint(), TestServer.WRITER)
                 .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .tlsTrustManagersProvider(() -> new TrustManager[] {Trust.in(proxy.roots())}))
+                        .tlsTrustManagersProvider(() -> new TrustManager[] {Tls.trust(proxy.roots())}))
                 .build()) {
             for (String name : FILES.keySet()) {
                 assertThat(sdk.putObject(

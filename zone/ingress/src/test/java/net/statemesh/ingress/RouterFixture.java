@@ -30,13 +30,13 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
-import net.statemesh.identity.Trust;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.ingress.route.Handling;
 import net.statemesh.ingress.route.Scaled;
 import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.Tls;
 import org.jspecify.annotations.Nullable;
 
 /** A router on loopback whose routes and time a test controls; everything else is real. */
@@ -302,7 +302,7 @@ final class RouterFixture implements AutoCloseable {
             factory.init(keys, new char[0]);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    factory.getKeyManagers(), new TrustManager[] {Trust.in(List.of(authority.certificate()))}, null);
+                    factory.getKeyManagers(), new TrustManager[] {Tls.trust(List.of(authority.certificate()))}, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(e);

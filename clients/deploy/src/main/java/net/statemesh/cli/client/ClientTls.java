@@ -5,25 +5,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Tls;
 import org.jspecify.annotations.Nullable;
 
 /** Builds TLS contexts from the CA and the client certificate of a kubeconfig. */
 public final class ClientTls {
-    private static final char[] NO_PASSWORD = {};
-
     private ClientTls() {}
 
     /** Returns a context for other servers under the same CA, such as the zone's registry. It always verifies them. */
@@ -44,10 +38,10 @@ public final class ClientTls {
     private static SSLContext context(Kubeconfig kubeconfig, boolean verified) {
         try {
             return context(
-                    verified ? trust(kubeconfig.authorityPem()) : new TrustManager[] {ServerIdentity.ANY},
+                    verified ? trust(kubeconfig.authorityPem()) : Tls.unverifiedTrust(_ -> {}),
                     kubeconfig.certificatePem(),
                     kubeconfig.keyPem());
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new StateMeshException(
                     ClientErrors.KUBECONFIG,
                     "The certificates of user '" + kubeconfig.user() + "' cannot be used.",
@@ -67,59 +61,29 @@ public final class ClientTls {
     /** Returns a context that trusts these certificates in addition to the platform's CAs. */
     public static SSLContext besidePlatform(@Nullable String authorityPem)
             throws GeneralSecurityException, IOException {
-        TrustManagerFactory platform = TrustManagerFactory.getInstance("PKIX");
-        platform.init((KeyStore) null);
         List<Certificate> authorities =
-                new ArrayList<>(List.of(((X509TrustManager) platform.getTrustManagers()[0]).getAcceptedIssuers()));
+                new ArrayList<>(List.of(Tls.platformTrust().getAcceptedIssuers()));
         if (authorityPem != null) {
             authorities.addAll(certificates(authorityPem));
         }
-        return context(trust(authorities), null, null);
+        return context(Tls.trust(authorities), null, null);
     }
 
-    private static TrustManager @Nullable [] trust(@Nullable String authorityPem)
-            throws GeneralSecurityException, IOException {
-        return authorityPem == null ? null : trust(certificates(authorityPem)); // null selects the platform's CAs.
+    private static TrustManager trust(@Nullable String authorityPem) throws GeneralSecurityException {
+        return authorityPem == null ? Tls.platformTrust() : Tls.trust(certificates(authorityPem));
     }
 
-    private static TrustManager[] trust(Collection<? extends Certificate> authorities)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = emptyStore();
-        int index = 0;
-        for (Certificate authority : authorities) {
-            store.setCertificateEntry("authority-" + index++, authority);
+    private static SSLContext context(TrustManager trust, @Nullable String certificatePem, @Nullable String keyPem)
+            throws GeneralSecurityException {
+        if (certificatePem == null || keyPem == null) {
+            return Tls.context("TLS", null, trust);
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        return factory.getTrustManagers();
-    }
-
-    private static SSLContext context(
-            TrustManager @Nullable [] trust, @Nullable String certificatePem, @Nullable String keyPem)
-            throws GeneralSecurityException, IOException {
-        KeyManager @Nullable [] keys = null;
-        if (certificatePem != null && keyPem != null) {
-            KeyStore store = emptyStore();
-            Certificate[] chain = certificates(certificatePem).toArray(Certificate[]::new);
-            store.setKeyEntry("client", PrivateKeyPem.parse(keyPem), NO_PASSWORD, chain);
-            KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
-            factory.init(store, NO_PASSWORD);
-            keys = factory.getKeyManagers();
-        }
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys, trust, null);
-        return context;
+        Collection<? extends Certificate> chain = certificates(certificatePem);
+        return Tls.context("TLS", Tls.keys(PrivateKeyPem.parse(keyPem), chain), trust);
     }
 
     private static Collection<? extends Certificate> certificates(String pem) throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    /** Returns an in-memory JKS store. PKCS12 would spend 0.1 s on encrypting the key with the empty password. */
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        return store;
     }
 }

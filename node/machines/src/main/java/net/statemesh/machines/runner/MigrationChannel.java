@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -21,11 +21,10 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.machine.Tls;
 
 /**
  * The connection between the two runners of a live migration. It uses mutual TLS with one certificate, which only these
@@ -113,24 +112,12 @@ final class MigrationChannel implements Closeable {
 
     private static SSLContext context(Path identity) throws IOException {
         try (InputStream pem = Files.newInputStream(identity.resolve(RunnerPod.CERTIFICATE))) {
-            Certificate certificate = CertificateFactory.getInstance("X.509").generateCertificate(pem);
+            List<Certificate> certificate =
+                    List.of(CertificateFactory.getInstance("X.509").generateCertificate(pem));
             byte[] key = Base64.getMimeDecoder()
                     .decode(Files.readString(identity.resolve(RunnerPod.KEY)).replaceAll("-----.*-----", ""));
-            // This format derives no key from the password, which PKCS #12 spends most of a second on.
-            KeyStore store = KeyStore.getInstance("JKS");
-            store.load(null, null);
-            store.setKeyEntry(
-                    "migration",
-                    KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)),
-                    new char[0],
-                    new Certificate[] {certificate});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-            keys.init(store, new char[0]);
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return context;
+            PrivateKey own = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+            return Tls.context("TLSv1.3", Tls.keys(own, certificate), Tls.trust(certificate));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("the migration's certificate cannot be used", e);
         }

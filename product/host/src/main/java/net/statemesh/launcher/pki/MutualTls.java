@@ -2,16 +2,12 @@
 package net.statemesh.launcher.pki;
 
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.List;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import net.statemesh.identity.Identity;
-import net.statemesh.identity.KeyManagers;
 import net.statemesh.identity.PemFiles;
-import net.statemesh.identity.Trust;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.machine.Tls;
 import org.jspecify.annotations.Nullable;
 
 /** TLS between the processes of a zone: both sides show a certificate of the zone CA, and trust no other authority. */
@@ -34,15 +30,9 @@ public final class MutualTls {
     }
 
     private static SSLContext context(Path authority, @Nullable Identity identity) {
-        try {
-            TrustManager trust =
-                    Trust.in(List.of(PemFiles.readCertificates(authority).getFirst()));
-            KeyManager[] keys = identity == null ? new KeyManager[0] : KeyManagers.of(identity.key(), identity.chain());
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime cannot use the zone's certificates", e);
-        }
+        return Tls.context(
+                "TLS",
+                identity == null ? null : Tls.keys(identity.key(), identity.chain()),
+                Tls.trust(List.of(PemFiles.readCertificates(authority).getFirst())));
     }
 }

@@ -5,17 +5,15 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import net.statemesh.machine.Tls;
 import net.statemesh.mesh.membership.SigningKey;
 import net.statemesh.mesh.membership.ZoneKey;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -51,15 +49,7 @@ final class ZoneTls {
                                     name,
                                     keyInfo(key.zoneKey()))
                             .build(new JcaContentSignerBuilder("Ed25519").build(key.privateKey())));
-            char[] noPassword = {};
-            KeyStore store = KeyStore.getInstance("JKS");
-            store.load(null, noPassword);
-            store.setKeyEntry("zone", key.privateKey(), noPassword, new X509Certificate[] {certificate});
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-            keys.init(store, noPassword);
-            SSLContext context = SSLContext.getInstance(PROTOCOL);
-            context.init(keys.getKeyManagers(), new TrustManager[0], null);
-            return context;
+            return Tls.context(PROTOCOL, Tls.keys(key.privateKey(), List.of(certificate)), Tls.trust(List.of()));
         } catch (GeneralSecurityException | OperatorCreationException e) {
             throw new IOException("the signing key cannot be used for TLS", e);
         }
@@ -69,10 +59,9 @@ final class ZoneTls {
         return restricted(server.getSocketFactory().createSocket(socket, null, true));
     }
 
-    static SSLSocket connect(ZoneKey key, Socket socket) throws IOException, GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance(PROTOCOL);
-        context.init(new KeyManager[0], new TrustManager[] {new Pinned(key)}, null);
-        return restricted(context.getSocketFactory()
+    static SSLSocket connect(ZoneKey key, Socket socket) throws IOException {
+        return restricted(Tls.context(PROTOCOL, null, new Pinned(key))
+                .getSocketFactory()
                 .createSocket(socket, socket.getInetAddress().getHostAddress(), socket.getPort(), true));
     }
 

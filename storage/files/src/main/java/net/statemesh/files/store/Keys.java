@@ -13,15 +13,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import net.statemesh.files.model.Bytes;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
-import net.statemesh.identity.KeyManagers;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Trust;
 import net.statemesh.identity.Usage;
+import net.statemesh.machine.Tls;
 
 /**
  * The secrets of one file system. The service and its clients present the same certificate, whose CA has signed nothing
@@ -54,12 +52,8 @@ public record Keys(Bytes dataKey, Bytes authority, Bytes certificate, Bytes priv
     public SSLContext tls() {
         try {
             PrivateKey own = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(privateKey.array()));
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(
-                    KeyManagers.of(own, List.of(parse(certificate))),
-                    new TrustManager[] {Trust.in(List.of(parse(authority)))},
-                    null);
-            return context;
+            return Tls.context(
+                    "TLSv1.3", Tls.keys(own, List.of(parse(certificate))), Tls.trust(List.of(parse(authority))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the file system's certificate cannot be used", e);
         }

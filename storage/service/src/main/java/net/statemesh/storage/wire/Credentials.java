@@ -9,10 +9,9 @@ import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509TrustManager;
 import net.statemesh.identity.Identity;
-import net.statemesh.identity.KeyManagers;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Trust;
+import net.statemesh.machine.Tls;
 
 /**
  * The certificate, key and CA files for mutual TLS. A peer's name is that of its node, that of a control machine's
@@ -37,13 +36,13 @@ public record Credentials(Path certificate, Path key, Path authority) {
 
     public KeyManager keyManager() {
         Identity own = Identity.load(certificate, key);
-        return KeyManagers.of(own.key(), own.chain())[0];
+        return Tls.keys(own.key(), own.chain());
     }
 
     /** Trusts only these peers, with certificates from the CA. */
     public X509TrustManager trusting(Predicate<String> peers) {
         X509TrustManager zone =
-                Trust.in(List.of(PemFiles.readCertificates(authority).getFirst()));
+                Tls.trust(List.of(PemFiles.readCertificates(authority).getFirst()));
         return new X509TrustManager() {
             @Override
             public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {

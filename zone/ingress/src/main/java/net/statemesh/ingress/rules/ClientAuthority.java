@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 import net.statemesh.api.validation.RuleValidation;
-import net.statemesh.identity.Trust;
+import net.statemesh.machine.Tls;
 
 /**
  * The CAs that a route trusts for client certificates. The TLS handshake only proves possession of the key, because
@@ -18,7 +18,7 @@ public final class ClientAuthority {
     private final X509TrustManager trust;
 
     ClientAuthority(String pem) {
-        trust = Trust.in(RuleValidation.authorities(pem));
+        trust = Tls.trust(RuleValidation.authorities(pem));
     }
 
     /**

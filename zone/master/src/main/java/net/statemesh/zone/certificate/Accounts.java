@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.Base64;
@@ -19,12 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.validation.RuleValidation;
-import net.statemesh.identity.Trust;
+import net.statemesh.machine.Tls;
 import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
@@ -166,7 +164,7 @@ final class Accounts {
         return keys;
     }
 
-    private synchronized HttpClient http(String roots) throws IOException {
+    private synchronized HttpClient http(String roots) {
         HttpClient known = clientsByRoots.get(roots);
         if (known == null) {
             HttpClient.Builder builder =
@@ -177,13 +175,7 @@ final class Accounts {
         return known;
     }
 
-    private static SSLContext trusting(String roots) throws IOException {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {Trust.in(RuleValidation.authorities(roots))}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("acmeRoots cannot be used", e);
-        }
+    private static SSLContext trusting(String roots) {
+        return Tls.context("TLS", null, Tls.trust(RuleValidation.authorities(roots)));
     }
 }
