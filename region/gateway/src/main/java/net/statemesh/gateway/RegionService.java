@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
@@ -35,6 +33,7 @@ import net.statemesh.gateway.plan.RegionAddresses;
 import net.statemesh.machine.Parts;
 import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.SigningKey;
+import net.statemesh.zone.queue.WorkQueue;
 
 /**
  * The region service. Chain reads, API writes, disk writes and each peer have their own loops, so none delays a
@@ -53,8 +52,9 @@ public final class RegionService implements AutoCloseable {
     private final Path folder;
     private final Parts parts;
     private final SigningKey reportKey;
-    private final Semaphore changes = new Semaphore(0);
-    private final Semaphore results = new Semaphore(0);
+    private final WorkQueue<String> changes = new WorkQueue<>();
+    private final WorkQueue<String> unwritten = new WorkQueue<>();
+    private final WorkQueue<String> unsaved = new WorkQueue<>();
     private final Peering peering;
     private final ZoneWatch watch;
     private final ZoneWriter writer;
@@ -72,14 +72,14 @@ public final class RegionService implements AutoCloseable {
         reportKey = keys.reportKey();
         stored = GatewayState.read(folder);
         registry = stored.registry();
-        peering = parts.keep(new Peering(config, keys, stored, changes::release));
+        peering = parts.keep(new Peering(config, keys, stored, () -> changes.add(config.zone())));
         KubernetesClient client = parts.keep(new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(access)
                         .withWatchReconnectInterval(RECONNECT_MILLIS)
                         .withRequestRetryBackoffLimit(0)
                         .build())
                 .build());
-        watch = parts.keep(new ZoneWatch(client, config.regionalDomain(), changes::release));
+        watch = parts.keep(new ZoneWatch(client, config.regionalDomain(), () -> changes.add(config.zone())));
         writer = new ZoneWriter(client, watch);
     }
 
@@ -124,9 +124,8 @@ public final class RegionService implements AutoCloseable {
     }
 
     private Duration reconcile() throws IOException, InterruptedException {
-        if (changes.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
-            changes.drainPermits();
-        }
+        changes.addAfter(config.zone(), TICK);
+        changes.next();
         Optional<ZoneSettings> settings = watch.settingsOnceSynced();
         if (settings.isPresent()) {
             LocalZone local = new Exports(watch, config.tunnel().range())
@@ -135,7 +134,8 @@ public final class RegionService implements AutoCloseable {
                             config.regionalDomain(),
                             edge(settings.get().edge()));
             wanted = Optional.of(peering.reconcile(local, registry));
-            results.release();
+            unwritten.add(config.zone());
+            unsaved.add(config.zone());
         }
         return BATCHING;
     }
@@ -151,8 +151,7 @@ public final class RegionService implements AutoCloseable {
     }
 
     private Duration write() throws InterruptedException {
-        results.acquire();
-        results.drainPermits();
+        unwritten.next();
         wanted.filter(_ -> watch.isConnected()).ifPresent(writer::write);
         return Duration.ZERO;
     }
@@ -183,7 +182,8 @@ public final class RegionService implements AutoCloseable {
         }
     }
 
-    private Duration store() throws IOException {
+    private Duration store() throws IOException, InterruptedException {
+        unsaved.next();
         GatewayState latest = peering.state();
         if (!latest.equals(stored)) {
             latest.store(folder);

@@ -41,6 +41,7 @@ import net.statemesh.volumes.backup.Backups;
 import net.statemesh.volumes.backup.Bucket;
 import net.statemesh.volumes.source.FillServer;
 import net.statemesh.volumes.source.Storage;
+import net.statemesh.zone.queue.WorkQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -59,11 +60,14 @@ public final class VolumeController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeController.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+    private static final String ZONE = "zone";
 
     /** A shorter catalog outage, such as an election, is not reported. */
     private static final Duration CATALOG_GRACE_PERIOD = Duration.ofSeconds(45);
 
     private final Parts parts = new Parts();
+    private final WorkQueue<String> surveys = new WorkQueue<>();
     private final Reconciliation.Dependencies means;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Map<String, Instant> orphanedAt = new HashMap<>();
@@ -113,8 +117,20 @@ public final class VolumeController implements AutoCloseable {
                 clock,
                 membership);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
+        objects.onChange(() -> surveys.add(ZONE));
         parts.keep(Daemon.start(
-                "volumes", Set.of(IOException.class, KubernetesClientException.class), this::reconcileAll));
+                "volumes", Set.of(IOException.class, KubernetesClientException.class), this::awaitAndReconcile));
+    }
+
+    /**
+     * The catalog reports no changes, and failover needs current surveys, so the controller polls while there are
+     * volumes. Without any, it waits longer, unless an object changes.
+     */
+    private Duration awaitAndReconcile() throws IOException, InterruptedException {
+        boolean isIdle = means.objects().isSynced() && means.objects().volumes().isEmpty();
+        surveys.addAfter(ZONE, isIdle ? IDLE_INTERVAL : Duration.ZERO);
+        surveys.next();
+        return reconcileAll();
     }
 
     private Duration reconcileAll() throws IOException, InterruptedException {

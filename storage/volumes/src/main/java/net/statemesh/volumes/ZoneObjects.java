@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,26 @@ final class ZoneObjects implements AutoCloseable {
         SharedIndexInformer<T> informer = resources.runnableInformer(0).exceptionHandler((_, _) -> true);
         informers.add(informer);
         return informer;
+    }
+
+    /** Calls the listener after each change of a cache. It must not block. */
+    void onChange(Runnable listener) {
+        informers.forEach(informer -> informer.addEventHandler(new ResourceEventHandler<Object>() {
+            @Override
+            public void onAdd(Object added) {
+                listener.run();
+            }
+
+            @Override
+            public void onUpdate(Object before, Object after) {
+                listener.run();
+            }
+
+            @Override
+            public void onDelete(Object deleted, boolean isFinalStateUnknown) {
+                listener.run();
+            }
+        }));
     }
 
     boolean isSynced() {

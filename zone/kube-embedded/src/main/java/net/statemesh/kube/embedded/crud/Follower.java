@@ -10,9 +10,9 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.Change;
 import net.statemesh.kube.embedded.store.ChangeListener;
-import net.statemesh.kube.embedded.store.DirtySet;
 import net.statemesh.kube.embedded.store.ObjectStore;
 import net.statemesh.machine.Parts;
+import net.statemesh.zone.queue.WorkQueue;
 
 /**
  * A controller's work queue. It maps store changes to keys and reconciles them on its own thread. Changes to a key that
@@ -21,7 +21,7 @@ import net.statemesh.machine.Parts;
 public final class Follower<T> implements AutoCloseable {
 
     private final ObjectStore store;
-    private final DirtySet<T> dirty = new DirtySet<>();
+    private final WorkQueue<T> dirty = new WorkQueue<>();
     private final Parts parts = new Parts();
 
     /**
@@ -31,7 +31,7 @@ public final class Follower<T> implements AutoCloseable {
     public Follower(String name, ObjectStore store, Consumer<T> examine) {
         this.store = store;
         parts.keep(Daemon.start(name, Set.of(ApiException.class), () -> {
-            T next = dirty.take();
+            T next = dirty.next();
             try {
                 examine.accept(next);
             } catch (ApiException e) {

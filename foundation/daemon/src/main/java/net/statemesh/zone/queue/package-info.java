@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** A deduplicating work queue with backoff, and its workers. */
+/** The work queue of all controllers. The master adds its workers to this package. */
 @NullMarked
 package net.statemesh.zone.queue;
 

@@ -95,6 +95,13 @@ public final class WorkQueue<K> {
         }
     }
 
+    /** Blocks for the next key, for a queue with a single worker that is stopped by an interrupt. */
+    public K next() throws InterruptedException {
+        K key = take().orElseThrow(() -> new InterruptedException("the queue is closed"));
+        done(key);
+        return key;
+    }
+
     public void done(K key) {
         locked(() -> {
             working.remove(key);

@@ -37,6 +37,19 @@ class WorkQueueTest {
     }
 
     @Test
+    void aSingleWorkerSeesAChangeBeforeItsPeriodicRequeueAndNotTwice() throws InterruptedException {
+        queue.add("a");
+        assertThat(queue.next()).isEqualTo("a");
+        queue.addAfter("a", Duration.ofSeconds(1));
+        queue.add("a");
+        assertThat(queue.next()).isEqualTo("a");
+        advance(Duration.ofSeconds(1));
+        queue.addAfter("end", Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        assertThat(queue.next()).isEqualTo("end");
+    }
+
+    @Test
     void earliestOfSeveralDelaysWinsAndComesOnce() throws InterruptedException {
         queue.addAfter("a", Duration.ofSeconds(10));
         queue.addAfter("a", Duration.ofSeconds(1));
