@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import net.statemesh.daemon.Backoff;
 
 /**
  * Computes the exponential delays between the retries of one request, honoring Retry-After up to a total of 90 seconds.
@@ -14,12 +15,11 @@ import java.util.Optional;
 final class RetryBackoff {
     static final long MAX_MILLIS = 90_000;
 
-    private static final long FIRST_PAUSE_MILLIS = 200;
-    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
     private static final int TOO_MANY_REQUESTS = 429;
     private static final String RETRY_AFTER = "Retry-After";
 
-    private long nextMillis = FIRST_PAUSE_MILLIS;
+    private int failures;
     private long waitedMillis;
 
     /** Returns whether the response asks for a later retry (RFC 6585, 4; RFC 9110, 10.2.3). */
@@ -29,8 +29,7 @@ final class RetryBackoff {
     }
 
     long next() {
-        long pauseMillis = nextMillis;
-        nextMillis = Math.min(LONGEST_PAUSE_MILLIS, nextMillis * 2);
+        long pauseMillis = BACKOFF.after(++failures).toMillis();
         waitedMillis += pauseMillis;
         return pauseMillis;
     }

@@ -15,6 +15,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Changes;
+import net.statemesh.daemon.Backoff;
 
 /**
  * Follows the logs of all replicas. Each container has a reader on a virtual thread, which resumes after a restart or a
@@ -22,8 +23,7 @@ import net.statemesh.cli.client.Changes;
  */
 public final class LogFollower {
     private static final Duration WATCH_SLICE = Duration.ofHours(1);
-    private static final long FIRST_PAUSE_NANOS = 250_000_000;
-    private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
 
     private final Logs logs;
     private final Supplier<List<Logs.Source>> sources;
@@ -46,7 +46,7 @@ public final class LogFollower {
      * while no log is being followed.
      */
     public void follow(ApiClient api, String pods) {
-        long pauseNanos = FIRST_PAUSE_NANOS;
+        int step = 1;
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 String version = api.collection(pods)
@@ -59,7 +59,7 @@ public final class LogFollower {
                             .filter(event -> !Changes.isEnd(event))
                             .isPresent()) {
                         startReaders();
-                        pauseNanos = FIRST_PAUSE_NANOS;
+                        step = 1;
                     }
                 }
             } catch (StateMeshException e) {
@@ -67,8 +67,7 @@ public final class LogFollower {
                     throw e; // No log is being followed, so report the error.
                 }
             }
-            LockSupport.parkNanos(pauseNanos);
-            pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
+            LockSupport.parkNanos(BACKOFF.after(step++).toNanos());
         }
     }
 
@@ -84,7 +83,7 @@ public final class LogFollower {
     private void read(Logs.Source first) {
         LogPosition position = new LogPosition();
         Optional<Logs.Source> source = Optional.of(first);
-        long pauseNanos = FIRST_PAUSE_NANOS;
+        int step = 1;
         while (source.isPresent()) {
             AtomicBoolean anyNew = new AtomicBoolean();
             Instant from = position.resume();
@@ -102,8 +101,8 @@ public final class LogFollower {
             } catch (StateMeshException e) {
                 // The container is waiting, or the node is briefly unavailable. Retry.
             }
-            pauseNanos = anyNew.get() ? FIRST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
-            LockSupport.parkNanos(pauseNanos);
+            step = anyNew.get() ? 1 : step + 1;
+            LockSupport.parkNanos(BACKOFF.after(step).toNanos());
         }
         followed.remove(first.label());
     }

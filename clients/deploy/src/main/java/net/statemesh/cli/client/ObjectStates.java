@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * an exception, and the thread stays interrupted.
  */
 public final class ObjectStates {
-    private static final long FIRST_PAUSE_NANOS = 200_000_000;
-    private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(2));
     private static final Set<ErrorCode> TRANSIENT = Set.of(ClientErrors.UNREACHABLE, ClientErrors.SERVER);
 
     private final ApiClient api;
@@ -45,9 +45,8 @@ public final class ObjectStates {
             Duration timeout, Function<Optional<JsonNode>, Optional<T>> judge, Duration interval, Runnable meanwhile) {
         Ticks ticks = new Ticks(interval, meanwhile);
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        long pauseNanos = FIRST_PAUSE_NANOS;
         StateMeshException failure = null;
-        while (deadlineNanos - System.nanoTime() > 0) {
+        for (int watches = 1; deadlineNanos - System.nanoTime() > 0; watches++) {
             try {
                 Optional<T> result = listAndWatch(deadlineNanos, judge, ticks);
                 if (result.isPresent()) {
@@ -60,8 +59,7 @@ public final class ObjectStates {
                 }
                 failure = e;
             }
-            LockSupport.parkNanos(Math.min(pauseNanos, deadlineNanos - System.nanoTime()));
-            pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
+            LockSupport.parkNanos(Math.min(BACKOFF.after(watches).toNanos(), deadlineNanos - System.nanoTime()));
         }
         return none(failure);
     }

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
+import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,7 @@ public final class FirstAnswer {
     /** The usual time limit. A working router learns of a ready replica within milliseconds. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private static final long PAUSE_NANOS = 20_000_000;
-    private static final long LONGEST_PAUSE_NANOS = 500_000_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
 
     private final @Nullable String authorityPem;
     private final BooleanSupplier ordersCertificates;
@@ -63,7 +63,7 @@ public final class FirstAnswer {
     public Optional<PublicAnswer> await(URI url, Duration within, Consumer<String> obstacles) {
         PublicRequest request = new PublicRequest(tls(url), url, names);
         long deadlineNanos = System.nanoTime() + within.toNanos();
-        long pauseNanos = PAUSE_NANOS;
+        int failures = 0;
         String last;
         boolean answered = false;
         do {
@@ -88,8 +88,7 @@ public final class FirstAnswer {
                 }
                 last = url + ": " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
             }
-            LockSupport.parkNanos(pauseNanos);
-            pauseNanos = Math.min(LONGEST_PAUSE_NANOS, pauseNanos * 2);
+            LockSupport.parkNanos(BACKOFF.after(++failures).toNanos());
         } while (System.nanoTime() - deadlineNanos < 0
                 && !Thread.currentThread().isInterrupted());
         throw new StateMeshException(

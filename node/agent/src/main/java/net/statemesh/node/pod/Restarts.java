@@ -3,6 +3,7 @@ package net.statemesh.node.pod;
 
 import java.time.Duration;
 import java.time.Instant;
+import net.statemesh.daemon.Backoff;
 import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.cri.Labels;
 
@@ -11,8 +12,7 @@ import net.statemesh.node.cri.Labels;
  * annotation, so it survives agent restarts.
  */
 final class Restarts {
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
-    private static final Duration MAX_DELAY = Duration.ofMinutes(5);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
     private static final Duration LIVED_LONG = Duration.ofMinutes(10);
     private static final int MAX_STEP = 16;
 
@@ -36,8 +36,7 @@ final class Restarts {
 
     /** Returns 10 s doubled {@code count} times, up to 5 minutes. */
     static Duration backOff(int count) {
-        Duration delay = FIRST_DELAY.multipliedBy(1L << Math.min(count, MAX_STEP));
-        return delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;
+        return BACKOFF.after(count + 1);
     }
 
     private static int step(ContainerView container) {

@@ -25,6 +25,7 @@ final class BuilderRecipe implements ServiceRecipe {
         // The runtime comes first, so that its layer is the same as in the other service images.
         image.java(
                         "builder-",
+                        "daemon-",
                         "deploy-",
                         "errors-",
                         "images-",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.scheduler;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import net.statemesh.daemon.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchedulingQueue {
     static final long FIRST_BACKOFF_MILLIS = 100;
-    static final long MAX_BACKOFF_MILLIS = 10_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(FIRST_BACKOFF_MILLIS), Duration.ofSeconds(10));
     /** A parked pod is retried after this time, in case a helpful event was missed. */
     static final long MAX_PARKED_MILLIS = 60_000;
     /** The number of pods that one event retries without waiting for their backoff. */
@@ -157,8 +159,7 @@ final class SchedulingQueue {
     }
 
     static long pauseMillis(int attempts) {
-        int doublings = Math.clamp(attempts - 1, 0, 16);
-        return Math.min(MAX_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << doublings);
+        return BACKOFF.after(Math.max(1, attempts)).toMillis();
     }
 
     private void releaseDue(SortedSet<Entry> waiting, long nowMillis) {
