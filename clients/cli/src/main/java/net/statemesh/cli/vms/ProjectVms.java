@@ -24,13 +24,14 @@ import net.statemesh.cli.Environment;
 import net.statemesh.cli.apps.Zone;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.RemoteCommand;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.daemon.Retry;
 import net.statemesh.machines.VmErrors;
 
 /**
@@ -157,21 +158,15 @@ record ProjectVms(ApiClient api, String project) {
 
     /** Applies a change to a copy of the latest spec, again after each conflict. */
     VmView change(String name, BiConsumer<VmView, ObjectNode> change) {
-        for (int attempt = 1; ; attempt++) {
+        return new Retry(MAX_ATTEMPTS, Conflicts::isConflict).call(() -> {
             VmView current = find(name);
             ObjectNode spec = current.copyOfSpec();
             change.accept(current, spec);
             ObjectNode patch = VmView.JSON.createObjectNode().set("spec", spec);
             patch.putObject("metadata")
                     .set("resourceVersion", current.document().at("/metadata/resourceVersion"));
-            try {
-                return new VmView(api.mergePatch(path(name), patch));
-            } catch (StateMeshException e) {
-                if (attempt == MAX_ATTEMPTS || !e.code().equals(ClientErrors.CONFLICT)) {
-                    throw e;
-                }
-            }
-        }
+            return new VmView(api.mergePatch(path(name), patch));
+        });
     }
 
     void validate(String name, VmSpec spec) {

@@ -18,26 +18,32 @@ class ConflictsTest {
 
     @Test
     void pausesGrowUntilTheWriteSucceeds() {
-        assertThat(Conflicts.retryWhile(() -> true, failing(4, ClientErrors.CONFLICT), pauses::add))
+        assertThat(Conflicts.retryWhile(() -> true, failing(4, ClientErrors.CONFLICT), this::skipPause))
                 .isEqualTo("written");
         assertThat(pauses).hasSize(4).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
     void attemptsAndPausesAreBounded() {
-        assertThatThrownBy(() -> Conflicts.retryWhile(() -> true, failing(1000, ClientErrors.CONFLICT), pauses::add))
+        assertThatThrownBy(
+                        () -> Conflicts.retryWhile(() -> true, failing(1000, ClientErrors.CONFLICT), this::skipPause))
                 .isInstanceOf(StateMeshException.class);
         assertThat(attempts).isEqualTo(Conflicts.MAX_ATTEMPTS);
-        assertThat(pauses).allMatch(pause -> pause.compareTo(Conflicts.MAX_PAUSE) <= 0);
+        assertThat(pauses).allMatch(pause -> pause.compareTo(Conflicts.BACKOFF.longest()) <= 0);
     }
 
     @Test
     void otherErrorsAndHopelessConflictsAreNotRetried() {
         assertThatThrownBy(() -> Conflicts.retry(failing(9, ClientErrors.FORBIDDEN)))
                 .isInstanceOf(StateMeshException.class);
-        assertThatThrownBy(() -> Conflicts.retryWhile(() -> false, failing(9, ClientErrors.CONFLICT), pauses::add))
+        assertThatThrownBy(() -> Conflicts.retryWhile(() -> false, failing(9, ClientErrors.CONFLICT), this::skipPause))
                 .isInstanceOf(StateMeshException.class);
         assertThat(attempts).isEqualTo(2);
+    }
+
+    private Duration skipPause(int conflicts) {
+        pauses.add(Conflicts.pause(conflicts));
+        return Duration.ZERO;
     }
 
     private Supplier<String> failing(int times, ErrorCode code) {

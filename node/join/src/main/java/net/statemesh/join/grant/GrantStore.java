@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.daemon.Retry;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.Membership;
@@ -26,6 +27,10 @@ import net.statemesh.mesh.membership.WireGuardKey;
 /** Reads and writes the entries of machines. Several control machines may use it at the same time. */
 public final class GrantStore {
     private static final int MAX_ATTEMPTS = 20;
+    private static final Retry ON_CONFLICT = new Retry(
+            MAX_ATTEMPTS,
+            e -> e instanceof KubernetesClientException refusal
+                    && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT);
     private static final String SLOT_LABEL = "grant.statemesh.net/slot-of";
     /** Node names have no dots, so a slot cannot collide with a node's entry. */
     private static final String SLOT_PREFIX = "slot.";
@@ -38,15 +43,7 @@ public final class GrantStore {
 
     /** Repeats work that lost a compare-and-set. The work must read again what it changes. */
     public static <T> T retryOnConflict(Supplier<T> work) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return work.get();
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+        return ON_CONFLICT.call(work::get);
     }
 
     public Optional<MachineEntry> find(String name) {

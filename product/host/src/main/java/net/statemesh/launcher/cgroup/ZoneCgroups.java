@@ -6,11 +6,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import net.statemesh.daemon.Retry;
 
 /**
  * The group {@code /sm-X} of a zone in every hierarchy (cgroup v1, v2 or both), with one group per node below it:
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class ZoneCgroups {
     private static final Path MOUNT = Path.of("/sys/fs/cgroup");
     private static final int REMOVE_ATTEMPTS = 200;
-    private static final long REMOVE_PAUSE_NANOS = 50_000_000;
+    private static final Duration REMOVE_PAUSE = Duration.ofMillis(50);
     /** Of all pods of a node together, so that one of them cannot use up the machine's. */
     private static final long MAX_PROCESSES_PER_NODE = 16_384;
 
@@ -279,15 +280,9 @@ public final class ZoneCgroups {
 
     /** The kernel lets go of a group a moment after its last process has ended. */
     private static void removeGroup(Path group) throws IOException {
-        for (int attempt = 1; Files.isDirectory(group); attempt++) {
-            try {
-                Files.deleteIfExists(group);
-            } catch (FileSystemException e) {
-                if (attempt == REMOVE_ATTEMPTS) {
-                    throw e;
-                }
-                LockSupport.parkNanos(REMOVE_PAUSE_NANOS);
-            }
+        if (Files.isDirectory(group)) {
+            new Retry(REMOVE_ATTEMPTS, _ -> REMOVE_PAUSE, FileSystemException.class::isInstance)
+                    .run(() -> Files.deleteIfExists(group));
         }
     }
 

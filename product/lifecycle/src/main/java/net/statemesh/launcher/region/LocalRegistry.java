@@ -15,6 +15,7 @@ import net.statemesh.client.ChainClientErrors;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
 import net.statemesh.contracts.RegistryCalls;
+import net.statemesh.daemon.Retry;
 import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.Registration;
 import net.statemesh.gateway.GatewayKeys;
@@ -34,6 +35,8 @@ final class LocalRegistry {
     /** A tower may register the first zone at the same moment, and the account may be sending other transactions. */
     private static final int ATTEMPTS = 3;
 
+    private static final Retry IF_REFUSED = new Retry(
+            ATTEMPTS, e -> e instanceof StateMeshException known && known.code().equals(ChainClientErrors.REFUSED));
     private static final BigInteger OPERATOR_WEI = BigInteger.TEN.pow(20);
 
     private final Site first;
@@ -54,7 +57,7 @@ final class LocalRegistry {
         GatewayEndpoint endpoint = GatewayKeys.readOrGenerate(RegionRecord.home(site.folder()))
                 .endpoint(Ipv4Range.of(gateway.address()), GatewayEndpoint.DEFAULT_PORT);
         progress.doing("region", "registering the zone on the chain");
-        retryIfRefused(() -> {
+        IF_REFUSED.run(() -> {
             Registration registration = account.begin();
             registration.addZone(
                     LocalRegion.NAME, site.zone().name(), true, Optional.of(gateway.addresses()), List.of());
@@ -78,7 +81,7 @@ final class LocalRegistry {
         if (chain.elections()) {
             site.zone()
                     .nodes()
-                    .forEach(node -> retryIfRefused(
+                    .forEach(node -> IF_REFUSED.run(
                             () -> admit(site.zone().name(), node.name(), TowerProgram.operator(site, node))));
         }
     }
@@ -95,19 +98,6 @@ final class LocalRegistry {
                                     .map(earlier -> RegistryCalls.revoke(zone, earlier)),
                             Stream.of(RegistryCalls.admit(zone, node, operator.nodeKey())))
                     .toList());
-        }
-    }
-
-    private static void retryIfRefused(Runnable change) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                change.run();
-                return;
-            } catch (StateMeshException e) {
-                if (attempt == ATTEMPTS || !e.code().equals(ChainClientErrors.REFUSED)) {
-                    throw e;
-                }
-            }
         }
     }
 }

@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import net.statemesh.daemon.Backoff;
+import net.statemesh.daemon.Retry;
 import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.store.DamagedBlockException;
@@ -55,17 +55,19 @@ public final class Transfers {
     }
 
     private static <T> T repeat(Transfer<T> transfer, long deadline) {
-        for (int failures = 1; ; failures++) {
-            try {
-                return transfer.run();
-            } catch (DamagedBlockException e) {
-                throw Errno.ESTALE.because(String.valueOf(e.getMessage()));
-            } catch (IOException e) {
-                if ((e instanceof S3Failure failure && !failure.isTransient()) || System.nanoTime() - deadline > 0) {
-                    throw Errno.EIO.because(String.valueOf(e.getMessage()));
-                }
-                LockSupport.parkNanos(BACKOFF.after(failures).toNanos());
-            }
+        try {
+            return new Retry(
+                            Integer.MAX_VALUE, BACKOFF::after, e -> isTransient(e) && System.nanoTime() - deadline <= 0)
+                    .call(transfer::run);
+        } catch (IOException e) {
+            throw (e instanceof DamagedBlockException ? Errno.ESTALE : Errno.EIO)
+                    .because(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean isTransient(Exception e) {
+        return e instanceof S3Failure failure
+                ? failure.isTransient()
+                : e instanceof IOException && !(e instanceof DamagedBlockException);
     }
 }

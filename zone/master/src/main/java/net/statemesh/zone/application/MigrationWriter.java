@@ -12,8 +12,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.daemon.Retry;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
@@ -29,6 +29,11 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
     private static final Duration VALIDITY = Duration.ofDays(365);
     private static final int MAX_ATTEMPTS = 10;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    private static final Retry WHILE_FORBIDDEN = new Retry(
+            MAX_ATTEMPTS,
+            _ -> RETRY_INTERVAL,
+            e -> e instanceof KubernetesClientException refusal
+                    && refusal.getCode() == HttpURLConnection.HTTP_FORBIDDEN);
 
     /** Also the name of the issuer, because a TLS client offers only a certificate whose issuer the server names. */
     private static final String NAME = "migration";
@@ -53,18 +58,11 @@ record MigrationWriter(KubernetesClient client, Clock clock) {
      * binding.
      */
     private void create(Secret secret) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                client.resource(secret).create();
-                return;
-            } catch (KubernetesClientException e) {
-                if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                    return;
-                }
-                if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN || attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        try {
+            WHILE_FORBIDDEN.run(() -> client.resource(secret).create());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
             }
         }
     }

@@ -27,6 +27,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
+import net.statemesh.daemon.Retry;
 import net.statemesh.zone.exact.ExactFinalizers;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
@@ -130,21 +131,17 @@ public final class ZoneUninstaller {
     }
 
     private void removeFinalizer(Resource<FileSystem> fileSystem) {
-        for (int attempt = 1; ; attempt++) {
+        new Retry(MAX_FINALIZER_ATTEMPTS, ZoneUninstaller::hasChanged).run(() -> {
             FileSystem present = fileSystem.get();
-            try {
-                if (present != null) {
-                    ExactFinalizers.remove(administrator, present, Finalizers.FILE_SYSTEM);
-                }
-                return;
-            } catch (KubernetesClientException e) {
-                boolean hasChanged = e.getCode() == HttpURLConnection.HTTP_CONFLICT
-                        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-                if (!hasChanged || attempt == MAX_FINALIZER_ATTEMPTS) {
-                    throw e;
-                }
+            if (present != null) {
+                ExactFinalizers.remove(administrator, present, Finalizers.FILE_SYSTEM);
             }
-        }
+        });
+    }
+
+    private static boolean hasChanged(Exception failure) {
+        return failure instanceof KubernetesClientException e
+                && (e.getCode() == HttpURLConnection.HTTP_CONFLICT || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND);
     }
 
     /** Deletes applications first, because they would claim their volumes again. */

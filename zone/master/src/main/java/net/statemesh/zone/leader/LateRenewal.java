@@ -3,6 +3,7 @@ package net.statemesh.zone.leader;
 
 import java.time.Duration;
 import java.util.function.Supplier;
+import net.statemesh.daemon.Retry;
 
 /**
  * Retries a starting leader's essential write while its Lease renewal is late. A failed start would read the whole zone
@@ -21,24 +22,6 @@ public final class LateRenewal {
     }
 
     static <T> T outlast(Supplier<T> write, Duration pause) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return write.get();
-            } catch (NotLeadingException e) {
-                if (attempt == MAX_ATTEMPTS || !sleep(pause)) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private static boolean sleep(Duration pause) {
-        try {
-            Thread.sleep(pause);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return new Retry(MAX_ATTEMPTS, _ -> pause, NotLeadingException.class::isInstance).call(write::get);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import net.statemesh.daemon.Retry;
 import net.statemesh.kube.embedded.apply.Ownership;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
@@ -70,17 +71,14 @@ public final class Creator {
     private ObjectNode create(ResourceCall call, ObjectNode sent, boolean track) {
         ObjectNode tree = mutated(call, sent.deepCopy());
         boolean generated = Meta.name(tree).isEmpty() && Meta.of(tree).hasNonNull("generateName");
-        for (int attempt = 1; ; attempt++) {
-            try {
-                ObjectNode created = attempt(call, tree.deepCopy(), generated, track);
-                validation.warnings(call, created).forEach(call.exchange()::warn);
-                return created;
-            } catch (ApiException e) {
-                if (!generated || !e.reason().equals("AlreadyExists") || attempt == MAX_NAME_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+        Retry withAnotherName = new Retry(
+                MAX_NAME_ATTEMPTS,
+                e -> generated
+                        && e instanceof ApiException refusal
+                        && refusal.reason().equals("AlreadyExists"));
+        ObjectNode created = withAnotherName.call(() -> attempt(call, tree.deepCopy(), generated, track));
+        validation.warnings(call, created).forEach(call.exchange()::warn);
+        return created;
     }
 
     private ObjectNode attempt(ResourceCall call, ObjectNode tree, boolean generated, boolean track) {
