@@ -100,7 +100,7 @@ final class Reconciliation {
         write(before.unknown(why));
     }
 
-    /** Returns whether it succeeded. Otherwise the Volume's status gives the reason. */
+    /** Returns whether it succeeded. Otherwise it waits for nodes, or the Volume's status gives the reason. */
     boolean run(View zone, CopyPlacement placement) throws IOException, InterruptedException {
         if (claim != null && !before.deletedAt().isEmpty() && volume.getSpec().purge()) {
             cancelPurge();
@@ -130,11 +130,12 @@ final class Reconciliation {
             return false;
         }
         String complaint = "";
+        boolean waitsForNodes = false;
         try {
             if (health != null) {
                 keep(health.state(), placement);
             } else if (claim != null) {
-                create(claim);
+                waitsForNodes = !create(claim);
             }
         } catch (IOException | IllegalArgumentException | UncheckedIOException e) {
             complaint = String.valueOf(e.getMessage());
@@ -148,7 +149,7 @@ final class Reconciliation {
         write(status.withTransfers(means.backups.progress(id).orElse(null), restoration.status()));
         restoration.stored();
         bind(state, status);
-        return complaint.isEmpty();
+        return complaint.isEmpty() && !waitsForNodes;
     }
 
     /** Returns whether the volume was taken over from a lost catalog. */
@@ -208,7 +209,8 @@ final class Reconciliation {
                 && !means.objects.isSource(text -> text.startsWith(id + "#"));
     }
 
-    private void create(PersistentVolumeClaim wanted) throws IOException, InterruptedException {
+    /** Returns false while storage services start. That has no message, because clients take one for a refusal. */
+    private boolean create(PersistentVolumeClaim wanted) throws IOException, InterruptedException {
         int nodes = means.membership.nodes();
         if (nodes < 2) {
             throw new IOException(
@@ -226,10 +228,13 @@ final class Reconciliation {
             write(VolumeStatus.pending(name, "", restoration.source(), "").withTransfers(null, restoration.status()));
         }
         String check = new VolumeKey(means.sources.keyOrNew(id)).check();
-        means.storage
-                .catalog()
-                .decide(new Command.Create(
-                        id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null));
+        Command.Create create =
+                new Command.Create(id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null);
+        if (!means.membership.requestNodes(create)) {
+            return false;
+        }
+        means.storage.catalog().decide(create);
+        return true;
     }
 
     private ClaimTerms termsOf(PersistentVolumeClaim wanted) throws IOException {

@@ -15,6 +15,7 @@ import net.statemesh.storage.catalog.Question;
 record Surveys(ZoneObjects objects, Membership membership) {
     Question.Survey next() {
         Map<String, Question.Standing> nodes = new HashMap<>(objects.standings());
+        membership.surveying(Map.copyOf(nodes));
         membership.controlServices().forEach(name -> nodes.put(name, new Question.Standing(name, Host.Use.CLOSED)));
         return new Question.Survey(
                 nodes, !nodes.isEmpty(), membership.directory().hasTrustedVoters() ? users() : Map.of());

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,6 +45,7 @@ import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.storage.mount.CsiDriver;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Json;
+import net.statemesh.volumes.backup.Bucket;
 import net.statemesh.volumes.backup.MemoryBucket;
 import net.statemesh.volumes.backup.S3TestServer;
 import org.awaitility.Awaitility;
@@ -121,11 +123,14 @@ abstract class VolumeFixture {
                 .create();
         createSecret(BackupAccess.SECRET, "writer", BackupAccess.keyOf(URL), BackupAccess.keyOf(store.url()));
         InstantSource calendar = () -> Instant.now().plus(Duration.ofDays(daysAhead.get()));
-        parts.keep(new VolumeController(
+        parts.keep(controller(
                 new VolumesConfig("", zone.controllerAddress(), "", own, zone.voters(), 3, false),
-                client,
                 (url, access) -> url.equals(URL) ? bucket : store.bucket(access),
                 calendar.withZone(ZoneOffset.UTC)));
+    }
+
+    VolumeController controller(VolumesConfig config, Bucket.Opener buckets, Clock clock) throws IOException {
+        return new VolumeController(config, client, buckets, clock);
     }
 
     @AfterAll

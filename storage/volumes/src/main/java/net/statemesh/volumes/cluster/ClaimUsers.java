@@ -17,6 +17,7 @@ import net.statemesh.api.ConsistentIndex;
 /** Watches which nodes have been assigned a pod that uses a claim. Only the scheduler can assign one. Thread-safe. */
 final class ClaimUsers implements AutoCloseable {
     private static final String BY_CLAIM = "claim";
+    private static final String BY_HAVING_CLAIMS = "has-claims";
 
     private final SharedIndexInformer<Pod> pods;
 
@@ -25,12 +26,24 @@ final class ClaimUsers implements AutoCloseable {
         pods = client.pods()
                 .inAnyNamespace()
                 .runnableInformer(0)
-                .addIndexers(Map.of(BY_CLAIM, ClaimUsers::claims))
+                .addIndexers(Map.of(
+                        BY_CLAIM,
+                        ClaimUsers::claims,
+                        BY_HAVING_CLAIMS,
+                        pod -> List.of(Boolean.toString(!claims(pod).isEmpty()))))
                 .run();
     }
 
     Set<String> nodesUsing(PersistentVolumeClaim claim) {
-        return ConsistentIndex.read(pods.getIndexer(), BY_CLAIM, Cache.metaNamespaceKeyFunc(claim)).stream()
+        return nodes(BY_CLAIM, Cache.metaNamespaceKeyFunc(claim));
+    }
+
+    Set<String> nodesUsingAnyClaim() {
+        return nodes(BY_HAVING_CLAIMS, Boolean.toString(true));
+    }
+
+    private Set<String> nodes(String index, String key) {
+        return ConsistentIndex.read(pods.getIndexer(), index, key).stream()
                 .filter(pod -> !List.of("Succeeded", "Failed")
                         .contains(String.valueOf(pod.getStatus().getPhase())))
                 .flatMap(pod -> Stream.ofNullable(pod.getSpec().getNodeName()))

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,11 +22,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.block.catalog.Command;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.Subject;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.catalog.Directory;
+import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.wire.Credentials;
@@ -36,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership of a zone whose control machines are the voters. Thread-safe. One background loop updates the
- * {@link Bulletin}, signs certificates for nodes and control machines, and retries failures. The caller must hold the
+ * {@link Bulletin}, wakes storage services, signs certificates for nodes and control machines, and retries failures. The caller must hold the
  * {@link ControllerLease}.
  */
 public final class ControlMembership implements Membership, AutoCloseable {
@@ -54,6 +58,7 @@ public final class ControlMembership implements Membership, AutoCloseable {
     private final ClaimUsers users;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<CertificateSigningRequest> requests;
+    private final StorageWakeup wakeup;
     private final AtomicReference<@Nullable View> survey = new AtomicReference<>();
     private volatile Set<String> controlServices = Set.of();
     private volatile Directory directory;
@@ -80,6 +85,7 @@ public final class ControlMembership implements Membership, AutoCloseable {
             parts.close();
             throw e;
         }
+        wakeup = new StorageWakeup(clock, node -> NodeLife.of(nodes.getStore().getByKey(node)) == NodeLife.DEAD);
         parts.keep(Daemon.start("membership", Set.of(IOException.class, KubernetesClientException.class), this::turn));
     }
 
@@ -96,10 +102,8 @@ public final class ControlMembership implements Membership, AutoCloseable {
         ConfigMap present = Bulletin.in(client).get();
         if (present != null) {
             Directory lost = Bulletin.of(present).directory();
-            replace(
-                    client,
-                    present,
-                    new Directory(List.of(), List.of(), false, lost.controllerAddress(), lost.generation()));
+            Directory empty = new Directory(List.of(), List.of(), false, lost.controllerAddress(), lost.generation());
+            client.resource(withDirectory(present, empty)).update();
         }
     }
 
@@ -118,8 +122,19 @@ public final class ControlMembership implements Membership, AutoCloseable {
     }
 
     @Override
+    public void surveying(Map<String, Question.Standing> standings) {
+        wakeup.observe(standings);
+    }
+
+    @Override
     public void surveyed(View zone) {
         survey.set(zone);
+        wakeup.observe(zone);
+    }
+
+    @Override
+    public boolean requestNodes(Command.Create volume) {
+        return wakeup.requestNodes(volume);
     }
 
     @Override
@@ -149,25 +164,37 @@ public final class ControlMembership implements Membership, AutoCloseable {
     private Directory publish(ControlVoters voters) throws IOException {
         ConfigMap present = Bulletin.in(client).get();
         if (present == null) {
-            present = client.resource(Bulletin.first(client, authority, voters.found(clock.millis()))
-                            .toConfigMap(null))
+            present = client.resource(withWokenNodes(Bulletin.first(client, authority, voters.found(clock.millis()))
+                            .toConfigMap(null)))
                     .create();
         }
         Directory before = Bulletin.of(present).directory();
         View zone = survey.getAndSet(null);
         Directory next = voters.hasLostCatalog(before) ? voters.found(clock.millis()) : voters.after(before, zone);
+        ConfigMap wanted = withWokenNodes(next.equals(before) ? present : withDirectory(present, next));
+        if (!wanted.getData().equals(present.getData())) {
+            client.resource(wanted).update();
+        }
         if (!next.equals(before)) {
-            replace(client, present, next);
             LOG.info("event=directory-changed directory=\"{}\"", next);
         }
         return next;
     }
 
-    private static void replace(KubernetesClient client, ConfigMap present, Directory next) {
+    private static ConfigMap withDirectory(ConfigMap present, Directory next) {
         Bulletin before = Bulletin.of(present);
-        client.resource(new Bulletin(before.installation(), before.authority(), next)
-                        .toConfigMap(present.getMetadata().getResourceVersion()))
-                .update();
+        Bulletin after = new Bulletin(before.installation(), before.authority(), next);
+        return present.edit().addToData(after.toConfigMap(null).getData()).build();
+    }
+
+    /** A node stays on the list until it leaves the zone. */
+    private ConfigMap withWokenNodes(ConfigMap present) {
+        Set<String> woken = new HashSet<>(users.nodesUsingAnyClaim());
+        present.getData().getOrDefault(VolumeNames.WOKEN_NODES, "").lines().forEach(woken::add);
+        woken.removeIf(node -> nodes.getStore().getByKey(node) == null);
+        return present.edit()
+                .addToData(VolumeNames.WOKEN_NODES, String.join("\n", wakeup.wake(woken)))
+                .build();
     }
 
     /**

@@ -31,6 +31,12 @@ public final class VolumeNames {
     /** The ConfigMap in {@link #KEY_NAMESPACE} through which storage services find each other. */
     public static final String DIRECTORY = "directory";
 
+    /**
+     * The key in {@link #DIRECTORY} that lists, one per line, the enrolled nodes that must run their storage service.
+     * If it is missing, all of them must.
+     */
+    public static final String WOKEN_NODES = "woken-nodes";
+
     /** The signer name in the storage services' certificate requests. */
     public static final String SIGNER = ApiGroup.GROUP + "/storage";
 
