@@ -2,6 +2,7 @@
 package net.statemesh.node.kube;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
+import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.node.kube.NodeApi.Following;
 import net.statemesh.node.kube.NodeApi.NodesListener;
 import net.statemesh.node.kube.NodeApi.PodListener;
@@ -121,6 +123,22 @@ final class NodeWatches implements AutoCloseable {
                 .withName(HealthDocument.secretName(nodeName))
                 .runnableInformer(0);
         informer.addEventHandler(new Handler<>(secret -> health(secret).ifPresent(listener), _ -> {}));
+        follow(informer, () -> {});
+    }
+
+    void followStorageWakeup(Runnable wake) {
+        SharedIndexInformer<ConfigMap> informer = client.configMaps()
+                .inNamespace(VolumeNames.KEY_NAMESPACE)
+                .withName(VolumeNames.DIRECTORY)
+                .runnableInformer(0);
+        Consumer<ConfigMap> changed = directory -> {
+            // The controller of an earlier release writes no list, and expects every service to run.
+            String woken = directory.getData().getOrDefault(VolumeNames.WOKEN_NODES, nodeName);
+            if (woken.lines().anyMatch(nodeName::equals)) {
+                wake.run();
+            }
+        };
+        informer.addEventHandler(new Handler<>(changed, _ -> {}));
         follow(informer, () -> {});
     }
 
