@@ -8,6 +8,8 @@ import net.statemesh.acceptance.Shell;
 
 /** An operator's machine serves the zone, leaves it, and joins again with a single-use invitation. The administrator then revokes it. */
 final class MachinesJourney extends Journey implements Journey.WithFinish {
+    private static final int STORAGE_STATUS_PORT = 10_272;
+
     MachinesJourney(Customer customer) {
         super(customer);
     }
@@ -54,6 +56,7 @@ final class MachinesJourney extends Journey implements Journey.WithFinish {
         String name = customer.name();
         String join = setup.zone().joinCommand(node);
 
+        wakeStorage(node);
         for (String service : List.of("mesh", "node-service", "tower", "storage")) {
             assertThat(niceness(node, service))
                     .as("the nice value of %s, which must not wait behind an image pull", service)
@@ -71,6 +74,17 @@ final class MachinesJourney extends Journey implements Journey.WithFinish {
 
         assertRevocationDisconnects(node, name);
         assertThat(on(node, join).err()).contains("SM-ENROLL-004", "it was stolen");
+    }
+
+    /** The service still sleeps if no other journey has needed a volume. */
+    private void wakeStorage(String node) {
+        String patch = "--patch={\"data\": {\"woken-nodes\": \"" + node + "\"}}";
+        setup.admin()
+                .kubectl("-n", "statemesh-volumes", "patch", "configmap", "directory", "--type=merge", patch)
+                .succeeded();
+        eventually(() -> assertThat(on(node, "cat /proc/net/tcp /proc/net/tcp6").out())
+                .as("a socket that listens on the status port of the storage service")
+                .containsPattern(":%04X 0+:0000 0A".formatted(STORAGE_STATUS_PORT)));
     }
 
     private void assertRevocationDisconnects(String machine, String node) {
