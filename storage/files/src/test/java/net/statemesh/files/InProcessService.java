@@ -93,6 +93,13 @@ final class InProcessService implements AutoCloseable {
         service = listen();
     }
 
+    /** Lets one step of time pass, and returns once the service has acted on it. */
+    void passTime() {
+        skippedMillis.addAndGet(TERMS.session().toMillis() / 10);
+        service.tick();
+        engine.run(_ -> {});
+    }
+
     /** Lets time pass in steps, because the service takes a jump for its own stall. All clients must be cut off. */
     void expireSessions() {
         passTimeUntil(() -> admin.status().mounts().isEmpty());
@@ -101,9 +108,7 @@ final class InProcessService implements AutoCloseable {
     /** The service sees each step before the next one, so that it never takes several of them for a stall. */
     void passTimeUntil(BooleanSupplier condition) {
         await().pollInterval(Duration.ofMillis(50)).until(() -> {
-            skippedMillis.addAndGet(TERMS.session().toMillis() / 10);
-            service.tick();
-            engine.run(_ -> {});
+            passTime();
             return condition.getAsBoolean();
         });
     }

@@ -10,24 +10,32 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import net.statemesh.files.config.FilesErrors;
 import net.statemesh.files.model.Bytes;
+import net.statemesh.files.model.Call;
 import net.statemesh.files.model.Errno;
+import net.statemesh.files.model.Fact;
 import net.statemesh.files.model.Inode;
+import net.statemesh.files.model.Message;
 import net.statemesh.files.model.Quota;
 import net.statemesh.files.model.RangeLock;
 import net.statemesh.files.model.Request;
 import net.statemesh.files.store.Keys;
+import net.statemesh.files.wire.Channel;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks, leases and outages, as clients see them. */
 class SessionTest {
@@ -36,6 +44,8 @@ class SessionTest {
 
     @AutoClose
     final InProcessService service = new InProcessService();
+
+    private long calls;
 
     SessionTest() throws IOException {}
 
@@ -127,6 +137,51 @@ class SessionTest {
         service.restart();
 
         assertThat(connect("one").fs.change(Long.MAX_VALUE, mkdir)).isEqualTo(inode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lateReportOfOpenFilesDoesNotPurgeADeletedFile(boolean isRepeated) throws Exception {
+        Request.Renew beforeOpen = new Request.Renew(List.of());
+        try (Channel first = channel();
+                Channel second = channel()) {
+            long session = call(first, new Request.Attach(0, "reader"))
+                    .first(Fact.Lease.class)
+                    .session();
+            call(first, beforeOpen);
+            Bytes name = Bytes.of("file");
+            long inode = call(first, new Request.Create(Inode.ROOT, name, Inode.REGULAR, 0, 0, 0, Bytes.EMPTY))
+                    .result();
+            call(first, new Request.Remove(Inode.ROOT, name, false));
+            service.passTime();
+            service.passTime();
+
+            call(first, beforeOpen);
+            if (isRepeated) {
+                call(second, new Request.Attach(session, "reader"));
+                call(second, beforeOpen);
+            }
+            service.passTime();
+
+            assertThat(call(isRepeated ? second : first, new Request.GetInode(inode))
+                            .errno())
+                    .isNull();
+        }
+    }
+
+    private Channel channel() throws IOException {
+        Duration timeout = Duration.ofMinutes(1);
+        return Channel.connect(
+                InetSocketAddress.createUnresolved("127.0.0.1", service.port),
+                InProcessService.KEYS.tls(),
+                timeout,
+                timeout);
+    }
+
+    private Message call(Channel channel, Request request) throws IOException {
+        channel.send(List.of(new Call(++calls, request)));
+        Message message = channel.receive(Message.class);
+        return message.kind() == Message.Kind.RESPONSE ? message : channel.receive(Message.class);
     }
 
     @Test

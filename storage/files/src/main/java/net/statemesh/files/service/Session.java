@@ -30,8 +30,14 @@ final class Session {
     /** Whether the daemon or the service is being replaced, and the client has not attached again. */
     boolean isHandingOver;
 
-    /** When {@link #open} was reported. */
+    /** A time before the client listed {@link #open}. */
     long reported = Long.MIN_VALUE;
+
+    /**
+     * The next value of {@link #reported}. A report can be delayed, or repeated on a new connection, so its arrival
+     * says nothing about its age. The client lists its files only after the response to its previous report.
+     */
+    long nextReported = Long.MIN_VALUE;
 
     Set<Long> open = Set.of();
 

@@ -102,7 +102,8 @@ final class Sessions {
             session.heard = millis.getAsLong();
             if (call.request() instanceof Request.Renew renew) {
                 session.open = Set.copyOf(renew.open());
-                session.reported = session.heard;
+                session.reported = session.nextReported;
+                session.nextReported = session.heard;
                 return grant(peer, session, call.id(), tx);
             }
             if (call.request() instanceof Request.HandOver) {
@@ -138,6 +139,7 @@ final class Sessions {
         }
         session.peer = peer;
         session.isHandingOver = false;
+        session.nextReported = session.reported;
         session.heard = millis.getAsLong();
         peer.session = session;
         peer.lease = leases.open(session.id, peer::send);
