@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,18 +30,25 @@ public final class Dependents {
             List.of(Kind.APPLICATION, Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET, Kind.CRON_JOB, Kind.POD);
 
     private final Function<Kind, List<JsonNode>> source;
+    private final boolean hidesReplicas;
     private final Map<Kind, List<JsonNode>> read = new EnumMap<>(Kind.class);
 
     /** @param source returns the project's objects of a kind */
     public Dependents(Function<Kind, List<JsonNode>> source) {
-        this.source = source;
+        this(source, false);
     }
 
-    /** Returns a view without the pods that are terminating or have an application's label. */
+    private Dependents(Function<Kind, List<JsonNode>> source, boolean hidesReplicas) {
+        this.source = source;
+        this.hidesReplicas = hidesReplicas;
+    }
+
+    /**
+     * Returns a view that names a replica's application instead of the replica, which can be of an earlier release. It
+     * omits terminating pods and the replicas of deleted applications.
+     */
     public Dependents withoutReplicas() {
-        return new Dependents(kind -> all(kind).stream()
-                .filter(object -> kind != Kind.POD || !References.isManagedOrLeaving(object))
-                .toList());
+        return new Dependents(this::all, true);
     }
 
     public List<Dependent> ofSecret(String secret) {
@@ -53,9 +61,7 @@ public final class Dependents {
     }
 
     public List<Dependent> ofVolume(String claim) {
-        return WORKLOADS.stream()
-                .flatMap(kind -> ofVolume(claim, kind).stream())
-                .toList();
+        return workloads(kind -> ofVolume(claim, kind));
     }
 
     public List<Dependent> ofVolume(String claim, Kind kind) {
@@ -63,7 +69,7 @@ public final class Dependents {
     }
 
     public List<Dependent> ofFileSystem(String name) {
-        return WORKLOADS.stream().flatMap(kind -> mounting(name, kind).stream()).toList();
+        return workloads(kind -> mounting(name, kind));
     }
 
     public List<Dependent> ofBucket(String bucket) {
@@ -198,20 +204,33 @@ public final class Dependents {
     }
 
     private List<Dependent> readers(Predicate<String> secret) {
-        return WORKLOADS.stream()
-                .flatMap(kind ->
-                        matching(kind, workload -> References.secrets(workload).anyMatch(secret)).stream())
-                .toList();
+        return workloads(
+                kind -> matching(kind, workload -> References.secrets(workload).anyMatch(secret)));
+    }
+
+    private static List<Dependent> workloads(Function<Kind, List<Dependent>> ofKind) {
+        return WORKLOADS.stream().map(ofKind).flatMap(List::stream).distinct().toList();
     }
 
     private List<Dependent> matching(Kind kind, Predicate<JsonNode> uses) {
         return all(kind).stream()
                 .filter(object -> kind != Kind.POD || !References.hasEnded(object))
                 .filter(uses)
-                .map(References::name)
-                .sorted()
-                .map(name -> new Dependent(kind, name))
+                .sorted(Comparator.comparing(References::name))
+                .flatMap(object -> kind == Kind.POD && hidesReplicas
+                        ? podOrApplication(object)
+                        : Stream.of(new Dependent(kind, References.name(object))))
                 .toList();
+    }
+
+    private Stream<Dependent> podOrApplication(JsonNode pod) {
+        if (pod.path("metadata").hasNonNull("deletionTimestamp")) {
+            return Stream.empty();
+        }
+        String application = References.applicationOf(pod);
+        return application.isEmpty()
+                ? Stream.of(new Dependent(Kind.POD, References.name(pod)))
+                : matching(Kind.APPLICATION, each -> References.name(each).equals(application)).stream();
     }
 
     private JsonNode find(Kind kind, String name) {

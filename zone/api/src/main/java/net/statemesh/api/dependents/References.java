@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
+import net.statemesh.api.run.Run;
 
 /** Reads what an Application, a pod or a workload with a pod template refers to. */
 final class References {
@@ -39,9 +40,9 @@ final class References {
         return List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
     }
 
-    /** Whether a pod is terminating, or is a replica or a run of an Application. */
-    static boolean isManagedOrLeaving(JsonNode pod) {
-        return pod.path("metadata").hasNonNull("deletionTimestamp")
-                || pod.at("/metadata/labels").has(Labels.APPLICATION);
+    /** Returns the application of a replica, or an empty string for any other pod. */
+    static String applicationOf(JsonNode pod) {
+        JsonNode labels = pod.at("/metadata/labels");
+        return labels.has(Run.LABEL) ? "" : labels.path(Labels.APPLICATION).asText();
     }
 }

@@ -95,6 +95,28 @@ class DependentsTest {
         assertThat(dependents().ofFileSystem("db-data")).isEmpty();
     }
 
+    @Test
+    void runsAndReplicasOfEarlierReleasesKeepAVolumeInUse() throws IOException {
+        add(Kind.APPLICATION, "current", "'spec': {'volumes': [{'name': 'data'}]}");
+        add(Kind.APPLICATION, "changed", "'spec': {}");
+        add(Kind.APPLICATION, "drained", "'spec': {}");
+        addPod("current-1", "'labels': {'statemesh.net/application': 'current'}");
+        addPod("changed-1", "'labels': {'statemesh.net/application': 'changed'}");
+        addPod("drained-1", "'labels': {'statemesh.net/application': 'drained'}, 'deletionTimestamp': 'now'");
+        addPod("deleted-1", "'labels': {'statemesh.net/application': 'deleted'}");
+        addPod("import", "'labels': {'statemesh.net/application': 'drained', 'statemesh.net/run': 'import'}");
+
+        assertThat(dependents().withoutReplicas().ofVolume("data"))
+                .hasToString("[application/current, application/changed, pod/import]");
+    }
+
+    private void addPod(String name, String metadata) throws IOException {
+        add(
+                Kind.POD,
+                name,
+                "'metadata': {'name': '" + name + "', " + metadata + "}, 'spec': {'volumes': [{'claimName': 'data'}]}");
+    }
+
     private void add(Kind kind, String name, String fields) throws IOException {
         String json = "{'metadata': {'namespace': 'shop', 'name': '" + name + "'}, " + fields + "}";
         objects.computeIfAbsent(kind, _ -> new ArrayList<>()).add(new ObjectMapper().readTree(json.replace('\'', '"')));
