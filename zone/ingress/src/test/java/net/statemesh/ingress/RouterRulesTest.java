@@ -106,6 +106,7 @@ class RouterRulesTest extends RoutedTest {
         "/api, /, /api, /",
         "/api, /, /api?a=/b, /?a=/b",
         "/api, /, /api/a%2Fb, /a%2Fb",
+        "/api, /, /api/a..b%252Fc;d, /a..b%252Fc;d",
         "/api, /, /api//elsewhere.example, /elsewhere.example",
         "/api, /v2, /api/, /v2/",
         "/, /v2, /a, /v2/a",
@@ -117,11 +118,14 @@ class RouterRulesTest extends RoutedTest {
         assertThat(fixture.connect().ask("GET", asked).body()).startsWith("GET " + seen + " HTTP/1.1\r\n");
     }
 
-    @Test
-    void nobodyClimbsOutOfARewrittenPath() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"%2e%2E", "%252e%252e", "%25252525252e.", "..%252f", "..%20", "..%00", "%ef%bc%8e%ef%bc%8e"})
+    void nobodyClimbsOutOfARewrittenPath(String parent) {
         fixture.rule("{rewritePath: '/public'}", echo());
 
-        assertThat(fixture.connect().ask("GET", "/%2e%2E/secret").body()).contains("SM-INGRESS-121");
+        assertThat(fixture.connect().ask("GET", "/" + parent + "/secret").body())
+                .contains("SM-INGRESS-121");
     }
 
     @Test

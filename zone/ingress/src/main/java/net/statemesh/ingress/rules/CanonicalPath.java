@@ -61,7 +61,7 @@ public record CanonicalPath(List<String> segments, boolean unordered, boolean tr
         return new CanonicalPath(of(PlainPath.climbs(path) ? PlainPath.of(path) : path).segments, false, false);
     }
 
-    private static @Nullable String folded(String segment) {
+    static @Nullable String folded(String segment) {
         String text = segment;
         for (int round = 0; round <= MAX_DECODINGS; round++) {
             String decoded = PlainPath.decoded(text);

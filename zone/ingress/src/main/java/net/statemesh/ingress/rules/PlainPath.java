@@ -48,10 +48,13 @@ public final class PlainPath {
         return true;
     }
 
-    /** Whether the path has a {@code ..} segment after decoding once, also with backslashes or parameters. */
+    /** Whether the path has a {@code ..} segment in any spelling that {@link CanonicalPath} folds. */
     public static boolean climbs(String path) {
-        return Stream.of(decoded(path).split("[/\\\\]", -1))
-                .anyMatch(element -> element.split("[;#]", 2)[0].equals(".."));
+        String text = CanonicalPath.folded(path);
+        return text == null
+                || Stream.of(text.split("[/\\\\]", -1))
+                        .anyMatch(
+                                element -> element.split("[;?#\0]", 2)[0].trim().equals(".."));
     }
 
     static String decoded(String path) {
