@@ -87,6 +87,9 @@ class NodeAccessTest {
                 .hasSize(1);
         assertThat(as("GET", "/api/v1/namespaces/a/pods/p").code()).isEqualTo(200);
         assertThat(as("GET", "/api/v1/namespaces/b/pods/p").code()).isEqualTo(403);
+        assertThat(as("GET", "/api/v1/namespaces/a/pods/p/status").code()).isEqualTo(200);
+        assertThat(as("GET", "/api/v1/namespaces/b/pods/p/status").code()).isEqualTo(403);
+        assertThat(patch("/api/v1/namespaces/b/pods/p/status", "{}").code()).isEqualTo(403);
         assertThat(as("GET", "/api/v1/pods").code()).isEqualTo(403);
         assertThat(as("GET", "/api/v1/pods?fieldSelector=spec.nodeName%3Dother").code())
                 .isEqualTo(403);

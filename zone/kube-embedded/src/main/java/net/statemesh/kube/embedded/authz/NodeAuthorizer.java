@@ -98,7 +98,7 @@ public final class NodeAuthorizer implements Authorizer {
             case "status" ->
                 wanted.verb().equals("update")
                         || wanted.verb().equals("patch")
-                        || wanted.verb().equals("get");
+                        || (wanted.verb().equals("get") && runs(node, wanted));
             case "eviction" -> wanted.verb().equals("create");
             default -> false;
         };
