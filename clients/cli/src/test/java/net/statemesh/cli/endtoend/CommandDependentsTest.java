@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.cli.client.DeployToken;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -43,6 +46,7 @@ class CommandDependentsTest extends EndToEndFixture {
         return Stream.of(
                 row("application deleted with volumes", "Deployment", "the volume stays", this::applicationDeleted),
                 row("volume deleted", "Deployment that the caller cannot see", "it is refused", this::hiddenUser),
+                row("manifest deployed", "file system", "it is refused", this::managedApplication),
                 row("member removed", "deploy token", "it stays valid, and the command says so", this::memberRemoved),
                 row("project recreated", "member and deploy token", "neither returns", this::projectRecreated));
     }
@@ -91,6 +95,25 @@ class CommandDependentsTest extends EndToEndFixture {
         assertThat(refused.code()).isEqualTo(NOT_AUTHORISED);
         assertThat(refused.err()).contains("deployments");
         ok(bob("volumes info shared -p default"));
+    }
+
+    private void managedApplication() throws IOException {
+        String manifest = """
+                ---
+                {apiVersion: statemesh.net/v1alpha1, kind: Application, metadata: {name: managed%s},
+                 spec: {containers: [{name: a, image: '%s'}]}}
+                """;
+        String owner =
+                client.namespaces().withName("default").get().getMetadata().getUid();
+        String managed =
+                ", labels: {%s: media}, ownerReferences: [{apiVersion: v1, kind: Namespace, name: default, uid: %s}]"
+                        .formatted(FileSystemNames.LABEL, owner);
+        client.resource(manifest.formatted(managed, "a:1"))
+                .inNamespace("default")
+                .create();
+        Path file = Files.writeString(laptop.resolve("managed.yaml"), manifest.formatted("", "a:2"));
+
+        assertThat(run("deploy", "-f", file.toString(), "--no-wait").err()).contains("only the files commands");
     }
 
     private void memberRemoved() {

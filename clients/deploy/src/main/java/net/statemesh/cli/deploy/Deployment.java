@@ -27,6 +27,7 @@ import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Authorship;
 import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.RequiredSecrets;
 import net.statemesh.cli.application.Rollout;
@@ -154,6 +155,7 @@ final class Deployment {
     }
 
     private Ready ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {
+        before.ifPresent(ManagedApplications::rejectChange);
         JsonNode spec = manifest.path("spec");
         List<Violation> violations = new ArrayList<>(Schema.ofApplications().check(spec));
         if (violations.isEmpty()) {
