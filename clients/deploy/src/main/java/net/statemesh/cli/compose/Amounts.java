@@ -26,7 +26,7 @@ record Amounts(Findings findings) {
     Optional<Integer> seconds(Value time, int most) {
         return matching(time, TIME, "a time such as 30s or 1m30s").map(whole -> {
             double seconds = TIME_PART
-                    .matcher(time.text())
+                    .matcher(whole.group())
                     .results()
                     .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 0.0))
                     .sum();

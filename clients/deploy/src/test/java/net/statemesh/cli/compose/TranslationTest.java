@@ -126,6 +126,13 @@ class TranslationTest {
         assertThat(web.env()).containsExactly(EnvVariable.of("A", "https://$(INGRESS_DOMAIN)/$$(A)"));
     }
 
+    @Test
+    void unitsOfTimeMayBeInUpperCase() {
+        ContainerSpec web = ProjectFolder.container(
+                ProjectFolder.ofWeb("healthcheck: {test: x, interval: 1m30S}").stack(), "web");
+        assertThat(web.readinessProbe().periodSeconds()).isEqualTo(90);
+    }
+
     /** kubernetes/kompose#934, #1564 */
     @Test
     void aHealthCheckNeedsNeitherTimesNorATest() {
