@@ -2,9 +2,11 @@
 package net.statemesh.volumes.backup;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +38,11 @@ record BackupFolder(Bucket bucket, BackupKey key) {
     record Part(long digest, String object) {}
 
     /** The content of one backup: which object holds each extent that has data. */
-    record Index(long sizeBytes, Map<Integer, Part> extents) {}
+    record Index(long sizeBytes, Map<Integer, Part> extents) {
+        Index {
+            extents.values().forEach(part -> Objects.requireNonNull(part.object()));
+        }
+    }
 
     /** Objects with other names were not written by StateMesh, and are never deleted. */
     Set<String> listExtents() throws IOException {
@@ -51,9 +57,8 @@ record BackupFolder(Bucket bucket, BackupKey key) {
     }
 
     Optional<Index> index(String backup) throws IOException {
-        Optional<byte[]> json = get(INDEXES + backup, MAX_INDEX_BYTES);
-        return (json.isPresent() ? json : get(DUPLICATES + backup, MAX_INDEX_BYTES))
-                .map(bytes -> Json.read(bytes, Index.class));
+        Optional<Index> index = read(INDEXES + backup, MAX_INDEX_BYTES, Index.class);
+        return index.isPresent() ? index : read(DUPLICATES + backup, MAX_INDEX_BYTES, Index.class);
     }
 
     BackupHistory history() throws IOException {
@@ -62,8 +67,8 @@ record BackupFolder(Bucket bucket, BackupKey key) {
         Map<String, VerificationMark> marks = new ConcurrentHashMap<>();
         Parallel.forEach(
                 marked,
-                name -> get(MARKS + name, EXTENT_BYTES)
-                        .ifPresent(json -> marks.put(name, Json.read(json, VerificationMark.class))));
+                name -> read(MARKS + name, EXTENT_BYTES, VerificationMark.class)
+                        .ifPresent(mark -> marks.put(name, mark)));
         Set<String> names = new HashSet<>(marked);
         bucket.list(INDEXES).stream().filter(BackupName.FORM.asMatchPredicate()).forEach(names::add);
         return new BackupHistory(names, marks);
@@ -82,6 +87,15 @@ record BackupFolder(Bucket bucket, BackupKey key) {
         byte[] sealed = key.seal(name, clear);
         bucket.put(name, sealed);
         return sealed.length;
+    }
+
+    private <T> Optional<T> read(String name, int maxBytes, Class<T> type) throws IOException {
+        Optional<byte[]> json = get(name, maxBytes);
+        try {
+            return json.map(bytes -> Json.read(bytes, type));
+        } catch (UncheckedIOException _) {
+            return Optional.empty();
+        }
     }
 
     Optional<byte[]> get(String name, int maxBytes) throws IOException {

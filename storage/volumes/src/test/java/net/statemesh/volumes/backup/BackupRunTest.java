@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import net.statemesh.volumes.backup.S3TestServer.Fault;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verification, retention and disaster recovery, against an S3 server. */
 class BackupRunTest {
@@ -104,6 +107,23 @@ class BackupRunTest {
         Repository.Choice choice = folder.history().choose("", "", "");
         assertThat(choice.name()).isEqualTo(first);
         assertThat(choice.warning()).contains("20260103", "skipped");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"junk", "{}"})
+    void unparsableIndexOrMarkCountsAsCorrupt(String text) throws IOException {
+        byte[] junk = text.getBytes(StandardCharsets.UTF_8);
+        String first = backUp("a").name();
+        folder.put("backups/" + first, junk);
+        assertThat(content(first)).isEqualTo("a");
+        folder.put("duplicates/" + first, junk);
+        folder.put("verified/" + first, junk);
+
+        BackupRun.Result second = backUp("b");
+
+        assertThat(content(second.name())).isEqualTo("b");
+        assertThat(second.warning()).contains(first, "corrupt");
+        assertThat(store.names("extents/")).hasSize(2);
     }
 
     @Test
