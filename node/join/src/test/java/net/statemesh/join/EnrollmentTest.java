@@ -168,6 +168,24 @@ class EnrollmentTest {
     }
 
     @Test
+    void aRepeatedRequestDoesNotUndoAKeyRotation() throws Exception {
+        InvitationToken token = invite("replayed");
+        Machine machine = new Machine();
+        NodeAssignment grant = machine.enroll("replayed", token).grant();
+        WireGuardKey rotated = new Machine().meshKey;
+        new MeshGrants(zone.administrator, net.statemesh.mesh.membership.SigningKey.generate())
+                .rotateKey("replayed", machine.meshKey, rotated);
+
+        assertThat(machine.enroll("replayed", token).grant()).isEqualTo(grant);
+        assertThat(new GrantStore(zone.administrator)
+                        .find("replayed")
+                        .orElseThrow()
+                        .grant())
+                .map(Grant::wireGuardKey)
+                .contains(rotated);
+    }
+
+    @Test
     void anEnrollmentThatStoppedBeforeItsGrantWasStoredResumesWithTheSameAddress() throws Exception {
         InvitationToken token = invite("halfway");
         Machine machine = new Machine();

@@ -124,9 +124,8 @@ public final class Enrollment {
             MachineEntry bound = terms.used()
                     ? entry
                     : store.save(entry.with(terms.usedBy(nodeKey, request.offer(), request.hardware())));
-            Grant grant =
-                    bound.grant().map(before -> before.withKey(meshKey)).orElseGet(() -> register(bound, meshKey));
-            return issue(store.save(bound.with(grant)), tlsKey);
+            // A grant keeps its WireGuard key, because a replayed request would otherwise undo a rotation.
+            return issue(bound.grant().isPresent() ? bound : store.save(bound.with(register(bound, meshKey))), tlsKey);
         });
     }
 
