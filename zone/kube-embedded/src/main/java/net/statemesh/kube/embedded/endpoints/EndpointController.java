@@ -90,7 +90,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
 
     private void run() {
         try {
-            groups.start();
+            groups.start().forEach(dirty::add);
             while (true) {
                 examine(dirty.take());
             }
@@ -109,15 +109,16 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                 serviceChanged(key);
             }
         } catch (ApiException e) {
-            // The key is not retried until the next change queues it.
             LOG.warn("endpoints of {}: {}", key, e.getMessage());
+            dirty.retry(key);
         } catch (RuntimeException e) {
             LOG.error("endpoints of {} failed", key, e);
         }
     }
 
+    /** Only queues the affected slices, so that each write is retried by itself. */
     private void podChanged(ObjectKey key) {
-        groups.podChanged(key);
+        groups.podChanged(key).forEach(dirty::add);
         StoredObject pod = writer.store().get(key);
         Set<ObjectKey> affected = new LinkedHashSet<>(servicesOfPods.getOrDefault(key, Set.of()));
         if (pod == null) {
@@ -127,7 +128,7 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
                     .filter(service -> selects(service.tree(), pod.head()))
                     .forEach(service -> affected.add(service.key()));
         }
-        affected.forEach(this::serviceChanged);
+        affected.forEach(dirty::add);
     }
 
     private void serviceChanged(ObjectKey key) {

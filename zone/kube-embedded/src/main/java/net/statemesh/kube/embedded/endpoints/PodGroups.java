@@ -44,8 +44,8 @@ final class PodGroups {
         this.writer = writer;
     }
 
-    /** Reconciles all groups, including stale ones from an earlier run. */
-    void start() {
+    /** Returns all groups, including stale ones from an earlier run. */
+    Set<ObjectKey> start() {
         writer.store()
                 .list("pods", "")
                 .objects()
@@ -53,20 +53,17 @@ final class PodGroups {
         Set<ObjectKey> groups = new TreeSet<>();
         members.values().forEach(member -> groups.add(member.group()));
         writer.ofManager(MANAGER).forEach(slice -> groups.add(slice.key()));
-        groups.forEach(this::write);
+        return groups;
     }
 
-    void podChanged(ObjectKey pod) {
+    /** Returns the groups that have changed. */
+    Stream<ObjectKey> podChanged(ObjectKey pod) {
         Optional<Member> now = Optional.ofNullable(writer.store().get(pod)).flatMap(this::member);
         Optional<Member> before =
                 Optional.ofNullable(now.isPresent() ? members.put(pod, now.get()) : members.remove(pod));
-        if (!now.equals(before)) {
-            Stream.of(before, now)
-                    .flatMap(Optional::stream)
-                    .map(Member::group)
-                    .distinct()
-                    .forEach(this::write);
-        }
+        return now.equals(before)
+                ? Stream.empty()
+                : Stream.of(before, now).flatMap(Optional::stream).map(Member::group);
     }
 
     /** Reconciles the slice of one group. */

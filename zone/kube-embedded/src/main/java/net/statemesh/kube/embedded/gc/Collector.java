@@ -129,6 +129,7 @@ public final class Collector implements ChangeListener, AutoCloseable {
         } catch (ApiException e) {
             if (e.code() != 404 && e.code() != 409) {
                 LOG.warn("collecting {}: {}", task.key(), e.getMessage());
+                dirty.retry(task);
             }
         } catch (RuntimeException e) {
             LOG.error("collecting {} failed", task.key(), e);

@@ -2,12 +2,19 @@
 package net.statemesh.kube.embedded.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import net.statemesh.kube.embedded.crud.ObjectWriter;
+import net.statemesh.kube.embedded.endpoints.EndpointController;
 import net.statemesh.kube.embedded.object.Json;
+import net.statemesh.kube.embedded.resource.ResourceRegistry;
+import net.statemesh.kube.embedded.resource.ResourceType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +96,25 @@ class ObjectStoreTest {
     }
 
     @Test
+    void endpointControllerRepeatsARefusedWrite() throws Exception {
+        ObjectNode pod = Json.object();
+        pod.putObject("status").put("podIP", "10.64.1.2");
+        done(store.submit(Write.create(new ObjectKey("pods", "a", "p"), pod)).get());
+        ResourceType slices = new ResourceRegistry().builtin("discovery.k8s.io", "endpointslices");
+        disk.refuses = true;
+        try (EndpointController controller =
+                new EndpointController(new ObjectWriter(store), slices, InstantSource.system())) {
+            controller.start();
+            await().atMost(Duration.ofMinutes(1)).until(() -> disk.hasRefused);
+            disk.refuses = false;
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() ->
+                            assertThat(store.list(slices.id(), "a").objects()).hasSize(1));
+        }
+    }
+
+    @Test
     void historyForgetsTheOldestAndSaysSo() throws Exception {
         StoredObject first = done(create("a", "x", 10));
         StoredObject now = first;
@@ -135,6 +161,7 @@ class ObjectStoreTest {
     private static final class Disk implements Journal {
         private final List<Change> written = new ArrayList<>();
         private volatile boolean refuses;
+        private volatile boolean hasRefused;
 
         @Override
         public long load(Found each) {
@@ -144,6 +171,7 @@ class ObjectStoreTest {
         @Override
         public void append(List<Change> changes, long revision, List<Long> forgotten) throws JournalException {
             if (refuses) {
+                hasRefused = true;
                 throw new JournalException("no space left on device", new IllegalStateException());
             }
             written.addAll(changes);
