@@ -3,12 +3,11 @@ package net.statemesh.daemon;
 
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A background loop on its own virtual thread. Anything that an iteration throws is logged, and the loop continues
+ * A background loop on its own thread. Anything that an iteration throws is logged, and the loop continues
  * after a backoff. Only {@link #close()} stops it, because a dead loop would leave a process that looks healthy but
  * does only part of its work.
  */
@@ -34,6 +33,8 @@ public final class Daemon implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+
     private final String name;
     private final Set<Class<? extends Exception>> foreseen;
     private final Turn turn;
@@ -43,28 +44,38 @@ public final class Daemon implements AutoCloseable {
     private int failuresInARow;
     private String lastFailure = "";
 
-    private Daemon(String name, Set<Class<? extends Exception>> foreseen, Turn turn, Rest rest) {
+    private Daemon(String name, Set<Class<? extends Exception>> foreseen, Turn turn, Rest rest, Thread.Builder kind) {
         this.name = name;
         this.foreseen = foreseen;
         this.turn = turn;
         this.rest = rest;
-        this.thread = Thread.ofVirtual().name(name).unstarted(this::run);
+        this.thread = kind.name(name).unstarted(this::run);
     }
 
     /**
-     * Starts the loop.
+     * Starts the loop on a virtual thread.
      *
      * @param name names the thread and its log lines
      * @param foreseen expected failures, such as an unavailable API server, which are logged without a stack trace
      */
     public static Daemon start(String name, Set<Class<? extends Exception>> foreseen, Turn turn) {
-        return start(name, foreseen, turn, pause -> TimeUnit.NANOSECONDS.sleep(pause.toNanos()));
+        return start(name, foreseen, turn, Thread::sleep);
+    }
+
+    /** Starts a loop that computes for long, which would keep a carrier from the other virtual threads. */
+    public static Daemon startOnPlatformThread(String name, Set<Class<? extends Exception>> foreseen, Turn turn) {
+        return new Daemon(
+                        name, foreseen, turn, Thread::sleep, Thread.ofPlatform().daemon())
+                .started();
     }
 
     static Daemon start(String name, Set<Class<? extends Exception>> foreseen, Turn turn, Rest rest) {
-        Daemon daemon = new Daemon(name, foreseen, turn, rest);
-        daemon.thread.start();
-        return daemon;
+        return new Daemon(name, foreseen, turn, rest, Thread.ofVirtual()).started();
+    }
+
+    private Daemon started() {
+        thread.start();
+        return this;
     }
 
     private void run() {
@@ -118,5 +129,22 @@ public final class Daemon implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
+    }
+
+    /** Closes the loop, and waits a few seconds at most for its iteration to release what it holds. */
+    public void closeAndWait() {
+        close();
+        awaitEnd(thread);
+    }
+
+    /** Waits a few seconds at most for a thread. A closed socket keeps its port until its blocked reader returns. */
+    public static void awaitEnd(Thread thread) {
+        try {
+            if (!thread.join(CLOSE_TIMEOUT)) {
+                LOG.warn("thread={} still runs after it was closed", thread.getName());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -30,7 +30,7 @@ public final class DatagramLoop implements AutoCloseable {
         /** Returns the longest wait until the next tick; 0 means no limit. */
         long waitMillis();
 
-        /** Called when the loop exits. */
+        /** Called when the loop exits, or if it will never run. */
         default void ended() {}
     }
 
@@ -63,13 +63,18 @@ public final class DatagramLoop implements AutoCloseable {
         this.protocol = protocol;
         this.buffer = new byte[settings.maxDatagramBytes()];
         try {
+            selector = Selector.open();
             channel = DatagramChannel.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        try {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, settings.socketBufferBytes());
             channel.bind(settings.listen());
             channel.configureBlocking(false);
-            selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
         } catch (IOException e) {
+            release();
             throw new UncheckedIOException("cannot open a UDP socket at " + settings.listen(), e);
         }
         this.thread = Thread.ofPlatform().name(settings.name()).daemon().unstarted(this::run);
@@ -108,8 +113,7 @@ public final class DatagramLoop implements AutoCloseable {
     }
 
     private void run() {
-        try (channel;
-                selector) {
+        try {
             while (!closed) {
                 selector.select(protocol.waitMillis());
                 selector.selectedKeys().clear();
@@ -118,7 +122,16 @@ public final class DatagramLoop implements AutoCloseable {
         } catch (IOException e) {
             LOG.error("{}: the loop has stopped", settings.name(), e);
         } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        try (channel;
+                selector) {
             protocol.ended();
+        } catch (IOException e) {
+            LOG.warn("{}: the socket was not closed", settings.name(), e);
         }
     }
 
@@ -154,6 +167,9 @@ public final class DatagramLoop implements AutoCloseable {
     public void close() {
         closed = true;
         selector.wakeup();
+        if (thread.getState() == Thread.State.NEW) {
+            release();
+        }
         try {
             thread.join(CLOSE_MILLIS);
         } catch (InterruptedException e) {

@@ -100,6 +100,21 @@ class DaemonTest {
         assertThat(started).isEmpty();
     }
 
+    @Test
+    void closeAndWaitReturnsAfterTheThreadHasEnded() throws InterruptedException {
+        BlockingQueue<Thread> started = new LinkedBlockingQueue<>();
+        Daemon daemon = Daemon.startOnPlatformThread("test", Set.of(), () -> {
+            started.add(Thread.currentThread());
+            return Duration.ofDays(1);
+        });
+        Thread loop = started.take();
+
+        daemon.closeAndWait();
+
+        assertThat(loop.isVirtual()).isFalse();
+        assertThat(loop.isAlive()).isFalse();
+    }
+
     private static void rethrow(Throwable failure) throws Exception {
         switch (failure) {
             case Error error -> throw error;

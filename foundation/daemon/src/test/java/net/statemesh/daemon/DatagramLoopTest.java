@@ -105,6 +105,16 @@ class DatagramLoopTest {
                 .hasMessageContaining(Integer.toString(loop.address().getPort()));
     }
 
+    @Test
+    void aLoopThatNeverStartedReleasesItsPort() {
+        int port = loop.address().getPort();
+        loop.close();
+
+        try (DatagramLoop second = new DatagramLoop(settings(port), new Recorder())) {
+            assertThat(second.address().getPort()).isEqualTo(port);
+        }
+    }
+
     private void send(String text) {
         loop.send(loop.address(), text.getBytes(StandardCharsets.UTF_8));
     }
