@@ -73,7 +73,7 @@ final class ProofWork {
         while (!evaluation.isDone()) {
             cancelUnlessWanted(evaluation);
             if (System.nanoTime() - keptNanos > BETWEEN_CHECKPOINTS.toNanos()) {
-                write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
+                write(() -> folder.keepCheckpoint(evaluation.checkpointParts()));
                 keptNanos = System.nanoTime();
             }
             evaluation.advance(STEP);
@@ -88,7 +88,7 @@ final class ProofWork {
 
     private void cancelUnlessWanted(Evaluation evaluation) {
         if (!isWanted.getAsBoolean()) {
-            write(() -> folder.keepCheckpoint(evaluation.checkpoint()));
+            write(() -> folder.keepCheckpoint(evaluation.checkpointParts()));
             throw new CancellationException();
         }
     }

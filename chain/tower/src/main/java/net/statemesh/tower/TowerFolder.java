@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.tower;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.OverlappingFileLockException;
@@ -16,6 +18,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.contracts.TowerTask;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.FileOwner;
 
 /**
  * Stores a tower's proofs and the next proof's checkpoint ({@code docs/formats.md}). A file lock admits one service at
@@ -43,6 +46,7 @@ final class TowerFolder implements AutoCloseable {
             TowerFolder opened = new TowerFolder(folder);
             try {
                 opened.claim();
+                FileOwner.follow(folder.resolve("proofs"), folder);
                 AtomicFile.removeDrafts(folder);
                 return opened;
             } catch (IOException | OverlappingFileLockException e) {
@@ -97,11 +101,22 @@ final class TowerFolder implements AutoCloseable {
     }
 
     Optional<byte[]> checkpoint() throws IOException {
-        return Files.exists(checkpoint) ? Optional.of(Files.readAllBytes(checkpoint)) : Optional.empty();
+        if (!Files.exists(checkpoint)) {
+            return Optional.empty();
+        }
+        // Files.readAllBytes would leave a native buffer of the file's size with this thread.
+        try (InputStream in = new FileInputStream(checkpoint.toFile())) {
+            return Optional.of(in.readAllBytes());
+        }
     }
 
-    void keepCheckpoint(byte[] bytes) throws IOException {
-        AtomicFile.replace(checkpoint, bytes, AtomicFile.OWNER_ONLY);
+    void keepCheckpoint(List<byte[]> parts) throws IOException {
+        AtomicFile.Content content = out -> {
+            for (byte[] part : parts) {
+                out.write(part);
+            }
+        };
+        AtomicFile.replace(checkpoint, content, AtomicFile.OWNER_ONLY);
     }
 
     void dropCheckpoint() throws IOException {

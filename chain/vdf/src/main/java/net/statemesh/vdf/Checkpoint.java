@@ -3,6 +3,7 @@ package net.statemesh.vdf;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Encodes an unfinished evaluation: u8 version | statement digest | u64 position | u8 digit bits | u64 spacing | u8
@@ -26,23 +27,23 @@ final class Checkpoint {
         this.forms = forms;
     }
 
-    static byte[] write(
+    static List<byte[]> write(
             Statement statement,
             FormCodec codec,
             ProofPlan plan,
             long position,
             MutableForm current,
             PowerStore powers) {
-        int bytes = FIXED_BYTES + (1 + powers.size()) * codec.length() + DIGEST_BYTES;
-        ByteBuffer out = ByteBuffer.allocate(bytes);
+        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + codec.length());
         out.put(VERSION).put(statement.digest(codec)).putLong(position);
         out.put((byte) plan.digitBits()).putLong(plan.spacing()).put((byte) (plan.squares() ? 1 : 0));
-        byte[] form = new byte[codec.length()];
-        codec.write(current, form, 0);
-        out.put(form);
-        powers.writeTo(out);
-        out.put(hash(out.array(), out.position()));
-        return out.array();
+        codec.write(current, out.array(), FIXED_BYTES);
+        List<byte[]> parts = powers.encoded();
+        parts.addFirst(out.array());
+        var sha256 = CounterHash.sha256();
+        parts.forEach(sha256::update);
+        parts.add(sha256.digest());
+        return parts;
     }
 
     /** Throws {@link CheckpointException} if the bytes are corrupt or belong to another statement. */

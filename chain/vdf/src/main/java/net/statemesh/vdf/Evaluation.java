@@ -2,6 +2,8 @@
 package net.statemesh.vdf;
 
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The first phase of the prover, which computes y = x^(2^T) by T sequential squarings.
@@ -93,6 +95,15 @@ public final class Evaluation {
 
     /** Serializes the state for {@link #resume}. */
     public byte[] checkpoint() {
+        List<byte[]> parts = checkpointParts();
+        ByteBuffer all =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum());
+        parts.forEach(all::put);
+        return all.array();
+    }
+
+    /** Returns the {@link #checkpoint} in parts, without a copy of the stored powers. Callers must not change them. */
+    public List<byte[]> checkpointParts() {
         return Checkpoint.write(statement, codec, plan, position, current, powers);
     }
 

@@ -3,6 +3,7 @@ package net.statemesh.vdf;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -34,10 +35,13 @@ final class PowerStore {
         codec.readCoefficients(blocks.get(index / FORMS_PER_BLOCK), offset(index), f);
     }
 
-    void writeTo(ByteBuffer out) {
-        for (int i = 0; i < size; i++) {
-            out.put(blocks.get(i / FORMS_PER_BLOCK), offset(i), codec.length());
+    /** Returns the encoded powers. It copies only the last block, because full ones never change. */
+    List<byte[]> encoded() {
+        List<byte[]> all = new ArrayList<>(blocks);
+        if (offset(size) > 0) {
+            all.add(Arrays.copyOf(all.removeLast(), offset(size)));
         }
+        return all;
     }
 
     void addFrom(ByteBuffer in) {

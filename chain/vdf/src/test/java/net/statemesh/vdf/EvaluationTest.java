@@ -75,6 +75,22 @@ class EvaluationTest {
     }
 
     @Test
+    void checkpointPartsStaySmallAndResumeAtTheBoundariesOfBlocks() {
+        Statement statement = statement(40_000);
+        ProofPlan plan = ProofPlan.of(statement.squarings(), D.bits());
+        Evaluation evaluation = Evaluation.start(statement, Backend.fastest());
+        for (int powers : new int[] {0, 1_023, 1_024, 1_025, 2_048, 2_049}) {
+            evaluation.advance(plan.position(powers) - evaluation.position());
+            assertThat(evaluation.checkpointParts())
+                    .allMatch(part -> part.length <= 1_024 * FormCodec.length(D.bits()));
+            evaluation = Evaluation.resume(statement, Backend.fastest(), evaluation.checkpoint());
+        }
+        evaluation.advance(statement.squarings());
+
+        assertThat(evaluation.prove().finish()).isEqualTo(prove(statement, Backend.fastest()));
+    }
+
+    @Test
     void progressIsWhatWasDone() {
         Evaluation evaluation = Evaluation.start(statement(1000), Backend.JAVA);
         assertThat(evaluation.advance(0)).isZero();
