@@ -21,8 +21,8 @@ final class Prover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Prover.class);
 
     /**
-     * Gives a tenth of a normal thread's CPU share. The lowest priority gives a seventieth, which would get a busy
-     * machine's tower jailed.
+     * Gives a tenth of the CPU share of the process's other threads. The lowest priority would get a busy machine's
+     * tower jailed. It would also delay heartbeats, because every safepoint waits until this thread gets a CPU.
      */
     private static final int NICENESS = 10;
 
@@ -31,6 +31,9 @@ final class Prover implements AutoCloseable {
     private final TowerFolder folder;
     private volatile @Nullable TowerTask wanted;
     private boolean isLowPriority;
+
+    /** Only the prover's thread uses it. */
+    private @Nullable CpuYield cpuYield;
 
     Prover(TowerFolder folder) {
         this.folder = folder;
@@ -41,20 +44,29 @@ final class Prover implements AutoCloseable {
         wanted = task;
         if (!isLowPriority && task.statement().squarings() > TowerRules.MAX_SHORT_PROOF_SQUARINGS) {
             isLowPriority = true;
-            thread.execute(Prover::lowerPriority);
+            thread.execute(this::lowerPriority);
         }
-        return thread.submit(new ProofWork(folder, task, () -> task.equals(wanted))::proof);
+        return thread.submit(new ProofWork(folder, task, () -> continues(task))::proof);
+    }
+
+    private boolean continues(TowerTask task) {
+        if (cpuYield != null && task.equals(wanted)) {
+            cpuYield.pause();
+        }
+        return task.equals(wanted) && !thread.isShutdown();
     }
 
     /** Calls nice(2), which on Linux affects only the calling thread. Java's thread priorities have no effect there. */
     @SuppressWarnings("restricted")
-    private static void lowerPriority() {
+    private void lowerPriority() {
         try {
             Linker linker = Linker.nativeLinker();
-            linker.downcallHandle(
+            int niceness = (int) linker.downcallHandle(
                             linker.defaultLookup().findOrThrow("nice"),
                             FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT))
                     .invoke(NICENESS);
+            // A process with a raised priority also sends heartbeats, and its cgroup does not yield to customers.
+            cpuYield = niceness < NICENESS ? new CpuYield() : null;
         } catch (Throwable e) {
             LOG.warn("event=priority-unchanged cause=\"{}\"", e.toString());
         }

@@ -36,7 +36,8 @@ public final class TowerService implements AutoCloseable {
             Prover prover = parts.keep(new Prover(parts.keep(TowerFolder.open(config.folder()))));
             TowerBuilder builder = new TowerBuilder(new Operator(config), prover::begin, health);
             TowerRegistry registry = new TowerRegistry(config.rpc());
-            parts.keep(Daemon.start("tower", Set.of(), () -> turn(builder, registry)));
+            // Each turn may search for a prime, which takes up to some hundred milliseconds.
+            parts.keep(Daemon.startOnPlatformThread("tower", Set.of(), () -> turn(builder, registry)));
             Optional<InetSocketAddress> status =
                     Optional.ofNullable(config.statusListen()).flatMap(ListenAddress::parse);
             if (status.isPresent()) {
