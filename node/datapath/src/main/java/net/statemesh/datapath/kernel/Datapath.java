@@ -33,7 +33,7 @@ import net.statemesh.machine.Ipv4Range;
  * Loads the eBPF programs for network policies and Services, and maintains their maps. Programs and maps are pinned, so
  * they keep working unchanged while no agent runs. The layouts must match {@code maps.h}. Map access is synchronized.
  */
-public final class Datapath {
+public final class Datapath implements AutoCloseable {
     /**
      * The pin folder, which must change with the map layout. Running programs keep their old maps until they are
      * replaced.
@@ -53,6 +53,7 @@ public final class Datapath {
     private static final List<Cause> CAUSES =
             List.of(Cause.POLICY, Cause.POLICY, Cause.DNS_RATE, Cause.BLOCKED_RANGE, Cause.SMTP, Cause.CONNECTION_RATE);
 
+    private final LoadedObject object;
     private final Hooks hooks;
     private final int fromPod;
     private final int toPod;
@@ -69,6 +70,7 @@ public final class Datapath {
     private final KernelMap peers;
     private final TrafficCounters traffic;
     private final ServiceMaps services;
+    private boolean closed;
 
     /**
      * Loads the programs and reuses existing pinned maps.
@@ -83,7 +85,7 @@ public final class Datapath {
     public Datapath(Path pins, Place place, Perimeter perimeter) {
         Libbpf libbpf = new Libbpf();
         hooks = new Hooks(libbpf, pins.resolve("links"));
-        LoadedObject object = new LoadedObject(libbpf, OBJECT, pins.resolve(LAYOUT));
+        object = new LoadedObject(libbpf, OBJECT, pins.resolve(LAYOUT));
         // libbpf would otherwise log an error for each hook that already exists.
         libbpf.disableLogging();
         fromPod = object.program("from_pod");
@@ -125,7 +127,8 @@ public final class Datapath {
      * Attaches or replaces both programs on a pod's veth. They drop all packets of a pod that the pinned maps lack,
      * until {@link #apply} adds it.
      */
-    public void attach(int link) {
+    public synchronized void attach(int link) {
+        requireOpen();
         hooks.attach(link, fromPod, toPod);
     }
 
@@ -144,6 +147,7 @@ public final class Datapath {
      * not mix this with the list overload. The next call completes a failed write without needing the changes again.
      */
     public synchronized void apply(List<Walled> wanted, Delta<PodGroup> changed, Map<Long, Set<Long>> sets) {
+        requireOpen();
         groups.record(changed, Datapath::identities);
         Map<ByteBuffer, ByteBuffer> membersWanted = new HashMap<>();
         sets.forEach((set, ids) -> ids.forEach(id -> membersWanted.put(
@@ -182,6 +186,7 @@ public final class Datapath {
      * Replaces the pods of other zones that local projects may reach. The namespace of each group is the local project.
      */
     public synchronized void peer(List<PodGroup> remote) {
+        requireOpen();
         Map<ByteBuffer, ByteBuffer> wanted = RegionMaps.peers(remote);
         peers.keepOnly(wanted);
         peers.put(wanted);
@@ -197,6 +202,7 @@ public final class Datapath {
      * without needing them again.
      */
     public synchronized void balance(Delta<ServicePort> changed) {
+        requireOpen();
         services.apply(changed);
         invalidateFastPath();
     }
@@ -206,6 +212,7 @@ public final class Datapath {
      * established connections.
      */
     public synchronized void block(Collection<Ipv4Range> ranges) {
+        requireOpen();
         Map<ByteBuffer, ByteBuffer> wanted = new HashMap<>();
         ranges.forEach(range -> wanted.put(
                 Layout.struct(8)
@@ -219,11 +226,13 @@ public final class Datapath {
 
     /** Returns each pod's traffic by interface index. */
     public synchronized Map<Integer, Traffic> traffic() {
+        requireOpen();
         return traffic.read();
     }
 
     /** Returns the drops since the last call. */
     public synchronized List<Refused> takeRefused() {
+        requireOpen();
         List<Refused> found = new ArrayList<>();
         refusals.take().forEach((key, count) -> {
             ByteBuffer refusal = key.duplicate().order(ByteOrder.nativeOrder());
@@ -243,6 +252,22 @@ public final class Datapath {
                     count.duplicate().order(ByteOrder.nativeOrder()).getLong()));
         });
         return found;
+    }
+
+    /** Releases this process's descriptors. Attached programs and their maps keep working. */
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            object.close();
+        }
+    }
+
+    /** The numbers of closed descriptors may already belong to the maps of a successor. */
+    private void requireOpen() {
+        if (closed) {
+            throw new KernelException("the datapath is closed");
+        }
     }
 
     /** Returns a program's file descriptor, for tests. */

@@ -14,7 +14,7 @@ import java.nio.file.StandardCopyOption;
 
 /**
  * An eBPF object file from the class path, loaded into the kernel. Loading needs BPF privileges and a BPF file system
- * (bpffs) for the pins. The object is never closed, so its descriptors stay open until the process exits.
+ * (bpffs) for the pins. Closing it leaves pinned maps and attached programs in the kernel.
  */
 final class LoadedObject {
     private static final int OPTIONS_BYTES = 32;
@@ -39,6 +39,7 @@ final class LoadedObject {
                 object = Libbpf.pointer(open, "reading " + resource, arena.allocateFrom(file.toString()), options);
                 int code = Libbpf.call(libbpf.code("bpf_object__load", ADDRESS), object);
                 if (code != 0) {
+                    close();
                     throw new KernelException("the kernel rejected the eBPF programs: error " + -code);
                 }
             } finally {
@@ -71,5 +72,10 @@ final class LoadedObject {
     /** Returns a map. The sizes are not checked, and must match its C definition; a per-CPU value covers all CPUs. */
     KernelMap map(String name, int keyBytes, int valueBytes) {
         return new KernelMap(libbpf, name, descriptorOfMap(name), keyBytes, valueBytes);
+    }
+
+    /** Closes all descriptors. It must be called at most once. */
+    void close() {
+        Libbpf.call(libbpf.code("bpf_object__close", ADDRESS), object); // It returns nothing.
     }
 }

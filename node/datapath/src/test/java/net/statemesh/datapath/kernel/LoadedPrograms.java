@@ -60,6 +60,7 @@ final class LoadedPrograms implements AutoCloseable {
 
     /** As the next agent does it. */
     void loadAgain() {
+        datapath.close();
         datapath = new Datapath(pins, PLACE);
     }
 

@@ -230,7 +230,7 @@ public class PodDatapath
     private @Nullable Datapath open(Place place, Perimeter perimeter, Path folder) {
         try {
             PinFolder.mount(folder);
-            return new Datapath(folder, place, perimeter);
+            return parts.keep(new Datapath(folder, place, perimeter));
         } catch (IOException | UncheckedIOException | KernelException | StateMeshException e) {
             failure = "the eBPF datapath could not be loaded: " + e.getMessage();
             LOG.warn("network policies are not enforced on this node: {}", failure);
