@@ -50,15 +50,17 @@ public final class NodeLinks {
         run(List.of("nsenter", "--net=" + namespace, "ip", "link", "set", "lo", "up"), "");
     }
 
-    /** Adds the gateway address and enables forwarding. It is idempotent. */
+    /** Adds the gateway address and sets the kernel's parameters. It is idempotent. */
     public void prepare() {
         run(List.of("ip", "-batch", "-"), """
                 address replace %s/32 dev lo
                 route replace unreachable %s metric %d
                 """.formatted(gateway, pods, FALLBACK_METRIC));
-        set(NETWORK.resolve("ip_forward"));
+        set(NETWORK.resolve("ip_forward"), 1);
+        // While the node's DNS server is down, only an ICMP error makes a pod ask the next server without a timeout.
+        set(NETWORK.resolve("icmp_ratelimit"), 0);
         if (Files.exists(EARLIER_BRIDGE)) {
-            set(EARLIER_BRIDGE);
+            set(EARLIER_BRIDGE, 1);
         }
     }
 
@@ -134,11 +136,11 @@ public final class NodeLinks {
         return "0a:58:%02x:%02x:%02x:%02x".formatted(bits >>> 24, bits >>> 16 & 0xff, bits >>> 8 & 0xff, bits & 0xff);
     }
 
-    private static void set(Path setting) {
+    private static void set(Path setting, int value) {
         try {
-            Files.writeString(setting, "1\n");
+            Files.writeString(setting, value + "\n");
         } catch (IOException e) {
-            throw new KernelException("cannot set " + setting + " to 1", e);
+            throw new KernelException("cannot set " + setting + " to " + value, e);
         }
     }
 
