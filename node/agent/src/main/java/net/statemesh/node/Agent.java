@@ -108,7 +108,7 @@ public final class Agent implements AutoCloseable {
         LOG.info("node={} agent starts, state={}", config.nodeName(), config.stateDirectory());
         parts.keep(api);
         PodPaths paths = new PodPaths(PrivateFiles.directory(config.stateDirectory()));
-        PodLinks links = parts.keep(podLinks(config));
+        PodLinks links = podLinks(config);
 
         CriChannel channel = parts.keep(CriChannel.open(config.containerdSocket()));
         ContainerRuntime runtime = new CriRuntime(channel);
@@ -203,11 +203,11 @@ public final class Agent implements AutoCloseable {
         Path socket = config.containerdSocket()
                 .resolveSibling(config.containerdSocket().getFileName() + ".cni");
         Ipv4Range range = Ipv4Range.of(config.podCidr());
-        PodLinks links = new PodLinks(
+        PodLinks links = parts.keep(new PodLinks(
                 new NodeLinks(range, Uplink.mtuBytes(config.address())),
                 new PodAddresses(config.stateDirectory().resolve("addresses/statemesh"), range),
                 socket,
-                (_, podUid, link) -> walls().protect(podUid, link));
+                (_, podUid, link) -> walls().protect(podUid, link)));
         CniConfig.write(config.cniConfDirectory(), socket);
         return links;
     }

@@ -46,6 +46,7 @@ final class Peering implements AutoCloseable {
     private volatile Map<String, DocumentServer.Document> offers = Map.of();
     private @Nullable LocalZone offered;
     private Map<String, PeerStatus> logged = Map.of();
+    private boolean closed;
 
     Peering(GatewayConfig config, GatewayKeys keys, GatewayState saved, Runnable changed) throws IOException {
         this.config = config;
@@ -74,7 +75,10 @@ final class Peering implements AutoCloseable {
     }
 
     /** Returns what the API should hold now. One thread calls it. */
-    ZoneWriter.Wanted reconcile(LocalZone local, List<ZoneEntry> registry) throws IOException {
+    synchronized ZoneWriter.Wanted reconcile(LocalZone local, List<ZoneEntry> registry) throws IOException {
+        if (closed) {
+            throw new IOException("the region service is closed");
+        }
         PeerSelection selection = PeerSelection.of(
                 new PeerSelection.Home(config.region(), self, Tunnel.hostNetworks()),
                 local.allowedZones(),
@@ -152,7 +156,8 @@ final class Peering implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         sessions.values().forEach(PeerSession::close);
         http.close();
     }

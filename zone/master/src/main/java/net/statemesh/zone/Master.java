@@ -218,8 +218,9 @@ public final class Master implements AutoCloseable {
      */
     @Override
     public void close() {
-        LeaderElection left = end();
+        end();
         awaitEnd();
+        LeaderElection left = election; // The main thread may have started it until it ended.
         if (left != null) {
             left.close();
         }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link Member} on a UDP socket, starting when the first {@link HealthDocument} arrives. Only the loop's thread
- * touches the member. Machine probes run on virtual threads and post their results to it.
+ * touches the member. Machine probes run on their own threads and post their results to it.
  */
 public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
@@ -41,7 +41,7 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
     private final Consumer<Boolean> lease;
     private final Incarnations incarnations;
     private final long incarnation;
-    private final BootClock clock = new BootClock();
+    private final BootClock clock;
     private final DatagramLoop loop;
     private final Semaphore knocks = new Semaphore(MAX_KNOCKS);
     private Map<Integer, Correspondent> correspondents = Map.of();
@@ -68,6 +68,7 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
         this.nodeName = nodeName;
         this.incarnations = new Incarnations(stateDirectory);
         this.incarnation = incarnations.next(wallMillis);
+        this.clock = new BootClock();
         this.loop = new DatagramLoop(
                 new DatagramLoop.Settings("health", listen, SOCKET_BUFFER_BYTES, BATCH, 2 * Datagrams.MAX_BYTES), this);
         loop.start();
@@ -171,7 +172,8 @@ public final class MemberLoop implements AutoCloseable, DatagramLoop.Protocol {
         if (!knocks.tryAcquire()) {
             return;
         }
-        Thread.ofVirtual().name("knock").start(() -> {
+        // An ICMP echo blocks in native code, which would pin the carrier of a virtual thread.
+        Thread.ofPlatform().daemon().name("knock").start(() -> {
             try {
                 if (answered.call()) {
                     loop.ask(() -> answered(knock));

@@ -144,7 +144,7 @@ public final class ApiBalancer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        acceptor.close();
+        acceptor.closeAndWait();
         listener.close();
         use(List.of());
     }

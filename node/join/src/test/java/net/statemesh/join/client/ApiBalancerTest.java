@@ -27,6 +27,17 @@ class ApiBalancerTest {
     }
 
     @Test
+    void aSuccessorCanBindThePortAsSoonAsTheBalancerIsClosed() throws IOException {
+        List<InetSocketAddress> servers = List.of(server('a', 0).address());
+        int port = FreePorts.one();
+        for (int restart = 0; restart < 20; restart++) {
+            try (ApiBalancer balancer = new ApiBalancer(port, servers)) {
+                assertThat(read(connect(balancer))).isEqualTo("a");
+            }
+        }
+    }
+
+    @Test
     void aClientThatReconnectsReachesAnotherServer() throws IOException {
         ApiBalancer balancer = balancer(server('a', 0), server('b', 0));
 

@@ -12,8 +12,11 @@ import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.dns.Replies;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.dns.QueryResolver.Query;
@@ -49,6 +52,7 @@ public final class DnsServer implements AutoCloseable {
     private final ClientLimiter waiting = new ClientLimiter(MAX_WAITING, MAX_WAITING_OF_ONE);
     private final ClientLimiter connected = new ClientLimiter(MAX_CONNECTIONS, MAX_CONNECTIONS_OF_ONE);
     private final Parts parts = new Parts();
+    private final List<Thread> readers = new ArrayList<>();
 
     private DnsServer(QueryResolver questions, Predicate<InetAddress> mayAsk, InetSocketAddress listen)
             throws IOException {
@@ -74,8 +78,8 @@ public final class DnsServer implements AutoCloseable {
     static DnsServer open(InetSocketAddress listen, QueryResolver questions, Predicate<InetAddress> mayAsk)
             throws IOException {
         DnsServer server = new DnsServer(questions, mayAsk, listen);
-        Thread.ofPlatform().name("dns-udp").daemon().start(server::serveDatagrams);
-        Thread.ofVirtual().name("dns-tcp").start(server::serveConnections);
+        server.readers.add(Thread.ofPlatform().name("dns-udp").daemon().start(server::serveDatagrams));
+        server.readers.add(Thread.ofVirtual().name("dns-tcp").start(server::serveConnections));
         return server;
     }
 
@@ -86,6 +90,7 @@ public final class DnsServer implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
+        readers.forEach(Daemon::awaitEnd);
     }
 
     private void serveDatagrams() {
@@ -162,7 +167,7 @@ public final class DnsServer implements AutoCloseable {
             socket.setSoTimeout(IDLE_MILLIS);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             byte @Nullable [] wire = next(in);
-            while (wire != null) {
+            while (wire != null && !connections.isClosed()) {
                 Query query = Query.read(wire);
                 if (query == null) {
                     return;

@@ -133,6 +133,7 @@ public final class IsolationGuard implements NodeApi.NodesListener, AutoCloseabl
 
     @Override
     public synchronized void close() {
+        followsSettings = true; // A late update of the nodes must not start the loop.
         parts.close();
     }
 

@@ -58,8 +58,12 @@ class DnsServerTest {
         world = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         Thread.ofVirtual().start(this::playWorld);
         // The server binds the same port for TCP and UDP, and an ephemeral TCP port may be taken for UDP.
-        server = DnsServer.open(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one()),
+        server = open(FreePorts.one());
+    }
+
+    private DnsServer open(int port) throws IOException {
+        return DnsServer.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 new QueryResolver(
                         new Authority("eu-1", address -> true),
                         () -> names,
@@ -71,6 +75,16 @@ class DnsServerTest {
     void stop() {
         server.close();
         world.close();
+    }
+
+    @Test
+    void aSuccessorCanBindThePortAsSoonAsTheServerIsClosed() throws IOException {
+        int port = server.port();
+        for (int restart = 0; restart < 20; restart++) {
+            server.close();
+            server = open(port);
+            assertThat(ask("db.team.svc.cluster.local", false).getRcode()).isEqualTo(Rcode.NOERROR);
+        }
     }
 
     @Test

@@ -30,6 +30,7 @@ public final class Publisher implements AutoCloseable {
     private final MeshConfig config;
     private final MembershipStore store;
     private final GrantSource source;
+    private final Daemon starter;
     private volatile @Nullable MembershipServer server;
     private volatile List<String> problems = List.of("The grants have not been read from the API server yet.");
     private volatile long sourceVersion = Long.MAX_VALUE;
@@ -39,7 +40,7 @@ public final class Publisher implements AutoCloseable {
         this.config = config;
         this.store = store;
         this.source = source;
-        parts.keep(Daemon.start("mesh-publisher", Set.of(IOException.class), this::start));
+        starter = Daemon.start("mesh-publisher", Set.of(IOException.class), this::start);
     }
 
     /** See {@link MembershipServer#observe}. */
@@ -98,6 +99,7 @@ public final class Publisher implements AutoCloseable {
 
     @Override
     public void close() {
+        starter.closeAndWait(); // It may still be opening parts.
         parts.close();
     }
 }

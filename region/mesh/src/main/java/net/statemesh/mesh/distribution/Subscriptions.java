@@ -24,6 +24,7 @@ public final class Subscriptions implements AutoCloseable {
     private final Supplier<Keyring> keyring;
     private final MembershipStore store;
     private final Map<Endpoint, MembershipClient> clients = new LinkedHashMap<>();
+    private boolean closed;
 
     public Subscriptions(MeshConfig config, Supplier<Keyring> keyring, MembershipStore store) {
         this.config = config;
@@ -35,6 +36,9 @@ public final class Subscriptions implements AutoCloseable {
      * Follows the control machines of the membership, and also the configured ones while none of those is connected.
      */
     public synchronized void update() {
+        if (closed) {
+            return;
+        }
         Set<Endpoint> wanted = new LinkedHashSet<>();
         for (Grant grant : store.current().grants()) {
             if (grant.role() == MemberRole.CONTROL) {
@@ -86,6 +90,7 @@ public final class Subscriptions implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         clients.values().forEach(MembershipClient::close);
     }
 }

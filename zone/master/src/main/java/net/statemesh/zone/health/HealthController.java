@@ -22,6 +22,7 @@ import net.statemesh.health.master.Standing;
 import net.statemesh.health.master.Verdict;
 import net.statemesh.health.protocol.Assignment;
 import net.statemesh.health.protocol.Envelope;
+import net.statemesh.machine.Parts;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
@@ -57,6 +58,7 @@ public final class HealthController implements AutoCloseable {
     private final Set<String> covered = ConcurrentHashMap.newKeySet();
     private final Set<String> fenced = ConcurrentHashMap.newKeySet();
     private final Consumer<String> nodeFenced;
+    private final Parts parts = new Parts();
     private int lastNumber;
 
     /**
@@ -91,15 +93,22 @@ public final class HealthController implements AutoCloseable {
         this.reachedAt = listen.getAddress().getHostAddress();
         HealthSecrets secrets = new HealthSecrets(client);
         HealthSecrets.Start start = LateRenewal.outlast(secrets::start);
-        this.loop = new HealthLoop(listen, start.zoneKey(), start.master(), this::output);
-        this.documents = new NodeDocuments(secrets);
-        this.verdicts =
-                new VerdictWriter(cache, writer, events, number -> names.getOrDefault(number, "node " + number));
-        this.lastNumber = documents.highestNumber();
-        cache.nodes().getIndexer().list().forEach(this::seen);
-        documents.nodes().stream().filter(name -> !entries.containsKey(name)).forEach(this::removeIfNodeIsGone);
-        loop.start();
-        cache.nodes().addEventHandler(ChangeHandler.of(this::seen, this::gone));
+        try {
+            this.documents = parts.keep(new NodeDocuments(secrets));
+            this.verdicts = parts.keep(
+                    new VerdictWriter(cache, writer, events, number -> names.getOrDefault(number, "node " + number)));
+            this.loop = parts.keep(new HealthLoop(listen, start.zoneKey(), start.master(), this::output));
+            this.lastNumber = documents.highestNumber();
+            cache.nodes().getIndexer().list().forEach(this::seen);
+            documents.nodes().stream()
+                    .filter(name -> !entries.containsKey(name))
+                    .forEach(this::removeIfNodeIsGone);
+            loop.start();
+            cache.nodes().addEventHandler(ChangeHandler.of(this::seen, this::gone));
+        } catch (RuntimeException e) {
+            parts.close();
+            throw e;
+        }
         LOG.info("health protocol at {} master={}", loop.address(), start.master());
     }
 
@@ -259,8 +268,6 @@ public final class HealthController implements AutoCloseable {
 
     @Override
     public void close() {
-        loop.close();
-        verdicts.close();
-        documents.close();
+        parts.close();
     }
 }
