@@ -1,26 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.daemon;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves status endpoints such as {@code /livez} and {@code /readyz} over HTTP, without authentication. Its own thread
- * calls the suppliers, one request at a time.
+ * Serves status endpoints such as {@code /livez} and {@code /readyz} over HTTP, without authentication. It calls the
+ * suppliers one at a time.
  */
 public final class StatusPages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusPages.class);
-    private static final int BACKLOG = 16;
 
     /** An HTTP response with its status code, media type and body. */
     public record Page(int status, String type, String text) {
@@ -32,11 +28,9 @@ public final class StatusPages implements AutoCloseable {
         }
     }
 
-    private final HttpServer server;
-    private final ExecutorService executor = Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("status-pages").factory());
+    private final SmallHttpServer server;
 
-    private StatusPages(HttpServer server) {
+    private StatusPages(SmallHttpServer server) {
         this.server = server;
     }
 
@@ -45,42 +39,32 @@ public final class StatusPages implements AutoCloseable {
      * instead, because monitoring must not keep a process from starting.
      */
     public static StatusPages start(InetSocketAddress address, Map<String, Supplier<Page>> pages) throws IOException {
-        StatusPages started = new StatusPages(server(address));
-        started.server.setExecutor(started.executor);
-        pages.forEach((path, page) -> started.server.createContext(path, exchange -> answer(exchange, page.get())));
-        started.server.start();
-        return started;
-    }
-
-    private static HttpServer server(InetSocketAddress address) throws IOException {
+        Map<String, SmallHttpServer.Handler> handlers = new HashMap<>();
+        pages.forEach((path, supplier) -> handlers.put(path, _ -> {
+            synchronized (handlers) {
+                Page page = supplier.get();
+                return Response.text(page.status(), page.type(), page.text());
+            }
+        }));
         try {
-            return HttpServer.create(address, BACKLOG);
+            return new StatusPages(SmallHttpServer.at(address).start(handlers));
         } catch (BindException e) {
             if (!address.getAddress().isLoopbackAddress()) {
                 throw e;
             }
-            HttpServer elsewhere = HttpServer.create(new InetSocketAddress(address.getAddress(), 0), BACKLOG);
-            LOG.warn("{} is in use, so the status endpoints listen on {}", address, elsewhere.getAddress());
-            return elsewhere;
-        }
-    }
-
-    private static void answer(HttpExchange exchange, Page page) throws IOException {
-        byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
-        try (exchange) {
-            exchange.getResponseHeaders().set("Content-Type", page.type());
-            exchange.sendResponseHeaders(page.status(), body.length);
-            exchange.getResponseBody().write(body);
+            SmallHttpServer elsewhere = SmallHttpServer.at(new InetSocketAddress(address.getAddress(), 0))
+                    .start(handlers);
+            LOG.warn("{} is in use, so the status endpoints listen on {}", address, elsewhere.address());
+            return new StatusPages(elsewhere);
         }
     }
 
     public InetSocketAddress address() {
-        return server.getAddress();
+        return server.address();
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        executor.shutdownNow();
+        server.close();
     }
 }

@@ -2,23 +2,20 @@
 package net.statemesh.gateway;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.Response;
 
-/**
- * Serves one JSON document, which can depend on the client's address. The JVM options limit connections and their
- * duration.
- */
+/** Serves one JSON document, which can depend on the client's address. */
 final class DocumentServer implements AutoCloseable {
-    private static final int BACKLOG = 128;
-    private static final int NO_BODY = -1;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** A response with its entity tag. */
     static final class Document {
@@ -31,39 +28,33 @@ final class DocumentServer implements AutoCloseable {
         }
     }
 
-    private final HttpServer server;
+    private final SmallHttpServer server;
 
     DocumentServer(InetSocketAddress address, String path, Function<String, Optional<Document>> byClient)
             throws IOException {
-        server = HttpServer.create(address, BACKLOG, path, exchange -> {
-            try (exchange) {
-                respond(
-                        exchange,
-                        byClient.apply(exchange.getRemoteAddress().getAddress().getHostAddress())
-                                .orElse(null));
-            }
-        });
-        server.setExecutor(Thread::startVirtualThread);
-        server.start();
+        server = SmallHttpServer.at(address)
+                .responseTimeout(RESPONSE_TIMEOUT)
+                .start(Map.of(path, exchange -> respond(exchange, byClient)));
     }
 
-    private static void respond(HttpExchange exchange, @Nullable Document document) throws IOException {
+    private static Response respond(HttpExchange exchange, Function<String, Optional<Document>> byClient) {
+        String client = exchange.getRemoteAddress().getAddress().getHostAddress();
+        Document document = byClient.apply(client).orElse(null);
         if (document == null) {
-            byte[] reason = "The region service is not ready.\n".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAVAILABLE, reason.length);
-            exchange.getResponseBody().write(reason);
-        } else if (document.tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_MODIFIED, NO_BODY);
-        } else {
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.getResponseHeaders().set("ETag", document.tag);
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, document.json.length);
-            exchange.getResponseBody().write(document.json);
+            return Response.text(
+                    HttpURLConnection.HTTP_UNAVAILABLE, "text/plain", "The region service is not ready.\n");
         }
+        if (document.tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
+            return Response.empty(HttpURLConnection.HTTP_NOT_MODIFIED);
+        }
+        return Response.of(
+                HttpURLConnection.HTTP_OK,
+                Map.of("Content-Type", "application/json", "ETag", document.tag),
+                document.json);
     }
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

@@ -4,10 +4,6 @@ package net.statemesh.billing.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
@@ -16,17 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
 import net.statemesh.identity.Subject;
 import net.statemesh.payments.settle.Settlement.Response;
 import org.slf4j.Logger;
@@ -35,9 +29,6 @@ import org.slf4j.LoggerFactory;
 /** Serves the API over HTTPS. */
 public final class BillingServer implements AutoCloseable {
     private static final int MAX_BODY_BYTES = 8 << 10;
-    private static final int MAX_CONNECTIONS = 512;
-    private static final int MAX_REQUEST_SECONDS = 30;
-    private static final int MAX_RESPONSE_SECONDS = 180;
     private static final String BEARER = "Bearer ";
     private static final Map<ErrorCode, Integer> STATUS = Map.of(
             BillingErrors.NOT_AUTHENTICATED,
@@ -50,45 +41,20 @@ public final class BillingServer implements AutoCloseable {
             503);
     private static final Logger LOG = LoggerFactory.getLogger(BillingServer.class);
 
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Routes routes;
-    private final HttpsServer server;
+    private final SmallHttpServer server;
 
     /** @param tls has the server's certificate, and trusts the zone CA for client certificates */
     public BillingServer(InetSocketAddress address, SSLContext tls, Routes routes) throws IOException {
         this.routes = routes;
-        Map.of(
-                        "jdk.httpserver.maxConnections",
-                        MAX_CONNECTIONS,
-                        "sun.net.httpserver.maxReqTime",
-                        MAX_REQUEST_SECONDS,
-                        "sun.net.httpserver.maxRspTime",
-                        MAX_RESPONSE_SECONDS,
-                        "sun.net.httpserver.nodelay",
-                        true)
-                .forEach((name, value) -> System.getProperties().putIfAbsent(name, value.toString()));
-        SSLParameters optionalCertificate = tls.getDefaultSSLParameters();
-        optionalCertificate.setWantClientAuth(true);
-        server = HttpsServer.create(address, 0, "/", this::serve);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
-            @Override
-            public void configure(HttpsParameters connection) {
-                connection.setSSLParameters(optionalCertificate);
-            }
-        });
-        server.setExecutor(threads);
-        server.start();
+        server =
+                SmallHttpServer.at(address).tls(tls, ClientCertificate.OPTIONAL).start(Map.of("/", this::serve));
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            Response response = respond(exchange);
-            byte[] json = response.json().getBytes(UTF_8);
-            exchange.getResponseHeaders()
-                    .putAll(Map.of("Content-Type", List.of("application/json"), "Cache-Control", List.of("no-store")));
-            exchange.sendResponseHeaders(response.status(), json.length);
-            exchange.getResponseBody().write(json);
-        }
+    private SmallHttpServer.Response serve(HttpExchange exchange) throws IOException {
+        Response response = respond(exchange);
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        return SmallHttpServer.Response.json(response.status(), response.json());
     }
 
     private Response respond(HttpExchange exchange) throws IOException {
@@ -143,7 +109,7 @@ public final class BillingServer implements AutoCloseable {
         // A browser sends a client certificate also with the requests of other sites.
         Optional<Subject> certificate = exchange.getRequestHeaders().containsKey("Origin")
                 ? Optional.empty()
-                : certificate((HttpsExchange) exchange);
+                : SmallHttpServer.clientCertificate(exchange).flatMap(BillingServer::subject);
         return new Request(
                 exchange.getRequestMethod(),
                 exchange.getRequestURI().getRawPath(),
@@ -153,19 +119,17 @@ public final class BillingServer implements AutoCloseable {
                 certificate);
     }
 
-    private static Optional<Subject> certificate(HttpsExchange exchange) {
+    private static Optional<Subject> subject(X509Certificate leaf) {
         try {
-            X509Certificate leaf = (X509Certificate) exchange.getSSLSession().getPeerCertificates()[0];
             leaf.checkValidity();
             return Optional.of(Subject.of(leaf));
-        } catch (SSLPeerUnverifiedException | CertificateException | IllegalArgumentException _) {
+        } catch (CertificateException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

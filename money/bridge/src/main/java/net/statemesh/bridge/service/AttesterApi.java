@@ -2,7 +2,6 @@
 package net.statemesh.bridge.service;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,24 +17,20 @@ import net.statemesh.bridge.relay.HttpAttesters;
 import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.client.ChainClientErrors;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
 
 /** Serves signatures and health, and pays the gas of signed withdrawals. It needs no authentication. */
-final class AttesterApi implements HttpHandler {
+final class AttesterApi implements SmallHttpServer.Handler {
     private static final String TRANSFERS = "/v1/transfers/";
     /** A signed withdrawal has 524 characters. */
     private static final int MAX_BODY_BYTES = 600;
 
     private static final int MAX_CONCURRENT_WITHDRAWALS = 4;
-
-    private record Response(int status, Object body) {
-        static Response problem(int status, String sentence) {
-            return new Response(status, new HttpAttesters.Health(List.of(sentence)));
-        }
-    }
 
     private final Map<Direction, Attester> attesters;
     private final Supplier<List<String>> problems;
@@ -64,19 +59,20 @@ final class AttesterApi implements HttpHandler {
     }
 
     @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            Response response;
-            try {
-                response = route(exchange);
-            } catch (StateMeshException e) {
-                response = Response.problem(e.code().kind() == ErrorKind.USER ? 400 : 503, publicReason(e));
-            }
-            byte[] body = Json.tree(response.body()).toString().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(response.status(), body.length);
-            exchange.getResponseBody().write(body);
+    public Response handle(HttpExchange exchange) throws IOException {
+        try {
+            return route(exchange);
+        } catch (StateMeshException e) {
+            return problem(e.code().kind() == ErrorKind.USER ? 400 : 503, publicReason(e));
         }
+    }
+
+    private static Response json(int status, Object body) {
+        return Response.json(status, Json.tree(body).toString());
+    }
+
+    private static Response problem(int status, String sentence) {
+        return json(status, new HttpAttesters.Health(List.of(sentence)));
     }
 
     private Response route(HttpExchange exchange) throws IOException {
@@ -84,7 +80,7 @@ final class AttesterApi implements HttpHandler {
         return switch (exchange.getRequestMethod() + " " + path) {
             case "GET /readyz" -> {
                 List<String> current = problems.get();
-                yield new Response(current.isEmpty() ? 200 : 503, new HttpAttesters.Health(current));
+                yield json(current.isEmpty() ? 200 : 503, new HttpAttesters.Health(current));
             }
             case "POST /v1/withdrawals" ->
                 withdraw(new String(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8));
@@ -93,10 +89,9 @@ final class AttesterApi implements HttpHandler {
                 TransferId.parse(path.substring(TRANSFERS.length()))
                         .flatMap(id -> Optional.ofNullable(attesters.get(id.direction()))
                                 .flatMap(attester -> attester.attestation(id.number())))
-                        .map(attestation -> new Response(200, attestation))
-                        .orElse(Response.problem(404, "This attester has not signed that transfer."));
-            default ->
-                Response.problem(404, "The request is not GET /readyz, GET /v1/transfers/ID or POST /v1/withdrawals.");
+                        .map(attestation -> json(200, attestation))
+                        .orElse(problem(404, "This attester has not signed that transfer."));
+            default -> problem(404, "The request is not GET /readyz, GET /v1/transfers/ID or POST /v1/withdrawals.");
         };
     }
 
@@ -107,13 +102,13 @@ final class AttesterApi implements HttpHandler {
                 .abi()
                 .arguments("withdrawWithAuthorization", input)
                 .isEmpty()) {
-            return Response.problem(400, "The request is not a call of withdrawWithAuthorization.");
+            return problem(400, "The request is not a call of withdrawWithAuthorization.");
         }
         if (sponsor.isEmpty() || !withdrawals.tryAcquire()) {
-            return Response.problem(503, "This process does not relay, or is busy.");
+            return problem(503, "This process does not relay, or is busy.");
         }
         try {
-            return new Response(
+            return json(
                     200,
                     sponsor.get()
                             .send(minter.artifact().call(minter.address(), input))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bridge.service;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import net.statemesh.bridge.route.Bridge;
 import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.Route;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.SmallHttpServer;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.machine.ListenAddress;
 import net.statemesh.machine.Parts;
@@ -88,14 +88,10 @@ public final class AttesterProcess implements AutoCloseable {
                 .ifPresent(relayer -> relay(bridge, Direction.WITHDRAWAL, relayer));
         config.key(AttesterConfig.GUARDIAN).ifPresent(this::watch);
 
-        HttpServer server =
-                HttpServer.create(ListenAddress.parse(config.listen()).orElseThrow(), 0);
-        server.setExecutor(Thread::startVirtualThread);
-        server.createContext(
-                "/",
-                new AttesterApi(attesters, problems::current, bridge.minter().contract(), sponsor));
-        server.start();
-        parts.<AutoCloseable>keep(() -> server.stop(0));
+        AttesterApi api =
+                new AttesterApi(attesters, problems::current, bridge.minter().contract(), sponsor);
+        parts.keep(SmallHttpServer.at(ListenAddress.parse(config.listen()).orElseThrow())
+                .start(Map.of("/", api)));
     }
 
     private Map<Direction, Attester> attest(SigningKey key) throws IOException {

@@ -2,7 +2,6 @@
 package net.statemesh.metering.node;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -20,6 +19,8 @@ import java.util.stream.Gatherers;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
@@ -50,7 +51,6 @@ public final class NodeMeter implements AutoCloseable {
     private static final int MAX_RECORDS = 4032;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMeter.class);
-    private static final int BACKLOG = 16;
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     private final Ipv4Range collectors;
@@ -97,12 +97,8 @@ public final class NodeMeter implements AutoCloseable {
         this.running = running;
         this.prices = prices;
         this.clock = clock;
-        HttpServer server = HttpServer.create(address, BACKLOG);
-        server.setExecutor(Thread::startVirtualThread);
-        server.createContext(PATH, this::respond);
-        server.start();
         parts.keep(this::seal);
-        parts.keep(() -> server.stop(0));
+        parts.keep(SmallHttpServer.at(address).start(Map.of(PATH, this::respond)));
         parts.keep(Daemon.start("usage-meter", Set.of(IOException.class), this::sample));
     }
 
@@ -113,26 +109,20 @@ public final class NodeMeter implements AutoCloseable {
         return SAMPLE_INTERVAL;
     }
 
-    private void respond(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String client = exchange.getRemoteAddress().getAddress().getHostAddress();
-            if (Ipv4Range.parse(client).filter(collectors::contains).isEmpty()) {
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_FORBIDDEN, -1);
-                return;
-            }
-            String after = exchange.getRequestURI().getPath().substring(PATH.length());
-            if (!after.matches("[0-9]{1,18}")) {
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
-                return;
-            }
-            String period = exchange.getRequestHeaders().getFirst(PERIOD_HEADER);
-            if (period != null && !period.equals(confirmedPeriod)) {
-                readPeriod();
-            }
-            byte[] page = page(Long.parseLong(after));
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, page.length);
-            exchange.getResponseBody().write(page);
+    private Response respond(HttpExchange exchange) throws IOException {
+        String client = exchange.getRemoteAddress().getAddress().getHostAddress();
+        if (Ipv4Range.parse(client).filter(collectors::contains).isEmpty()) {
+            return Response.empty(HttpURLConnection.HTTP_FORBIDDEN);
         }
+        String after = exchange.getRequestURI().getPath().substring(PATH.length());
+        if (!after.matches("[0-9]{1,18}")) {
+            return Response.empty(HttpURLConnection.HTTP_NOT_FOUND);
+        }
+        String period = exchange.getRequestHeaders().getFirst(PERIOD_HEADER);
+        if (period != null && !period.equals(confirmedPeriod)) {
+            readPeriod();
+        }
+        return Response.of(HttpURLConnection.HTTP_OK, Map.of(), page(Long.parseLong(after)));
     }
 
     /** Holds no lock while it waits for the API server, so that sampling goes on. */

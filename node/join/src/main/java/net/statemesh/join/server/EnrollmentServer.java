@@ -4,19 +4,19 @@ package net.statemesh.join.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
@@ -29,48 +29,32 @@ public final class EnrollmentServer implements AutoCloseable {
     /** Further requests wait, up to the limit on connections. */
     private static final int MAX_CONCURRENT_REQUESTS = 4;
 
-    private static final int MAX_CONNECTIONS = 512;
-    private static final int MAX_REQUEST_SECONDS = 20;
-
     private final Enrollment enrollment;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS, true);
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpsServer server;
+    private final SmallHttpServer server;
 
     public EnrollmentServer(InetSocketAddress address, SSLContext tls, Enrollment enrollment) throws IOException {
         this.enrollment = enrollment;
-        // The JDK's server takes its limits only from system properties.
-        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
-        server = HttpsServer.create(address, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.setExecutor(threads);
-        server.createContext("/", this::serve);
-        server.start();
+        server = SmallHttpServer.at(address).tls(tls, ClientCertificate.NONE).start(Map.of("/", this::serve));
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return server.address().getPort();
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            byte[] request = exchange.getRequestBody().readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES + 1);
-            Record response =
-                    exchange.getRequestMethod().equals("POST") && request.length <= EnrollmentJson.MAX_MESSAGE_BYTES
-                            ? respond(
-                                    exchange.getRemoteAddress().getAddress(),
-                                    exchange.getRequestURI().getPath(),
-                                    new String(request, UTF_8))
-                            : malformed("it must be a POST of at most " + EnrollmentJson.MAX_MESSAGE_BYTES + " bytes");
-            byte[] body = EnrollmentJson.write(response).getBytes(UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(
-                    response instanceof Messages.Failure failure ? status(failure) : HttpURLConnection.HTTP_OK,
-                    body.length);
-            exchange.getResponseBody().write(body);
-        }
+    private Response serve(HttpExchange exchange) throws IOException {
+        byte[] request = exchange.getRequestBody().readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES + 1);
+        Record response =
+                exchange.getRequestMethod().equals("POST") && request.length <= EnrollmentJson.MAX_MESSAGE_BYTES
+                        ? respond(
+                                exchange.getRemoteAddress().getAddress(),
+                                exchange.getRequestURI().getPath(),
+                                new String(request, UTF_8))
+                        : malformed("it must be a POST of at most " + EnrollmentJson.MAX_MESSAGE_BYTES + " bytes");
+        exchange.getResponseHeaders().set("Connection", "close");
+        return Response.json(
+                response instanceof Messages.Failure failure ? status(failure) : HttpURLConnection.HTTP_OK,
+                EnrollmentJson.write(response));
     }
 
     private Record respond(InetAddress source, String path, String body) {
@@ -117,7 +101,6 @@ public final class EnrollmentServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.prometheus.MetricsHistory;
 
@@ -31,14 +31,9 @@ final class HistoryEndpoint {
         this.history = history;
     }
 
-    void serve(HttpExchange exchange, Optional<Subject> certificate) throws IOException {
-        try (exchange) {
-            JsonNode response = limited(exchange, certificate);
-            byte[] body = response.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(response.path("code").asInt(200), body.length);
-            exchange.getResponseBody().write(body);
-        }
+    Response serve(HttpExchange exchange, Optional<Subject> certificate) {
+        JsonNode response = limited(exchange, certificate);
+        return Response.json(response.path("code").asInt(200), response.toString());
     }
 
     private JsonNode limited(HttpExchange exchange, Optional<Subject> certificate) {

@@ -3,21 +3,17 @@ package net.statemesh.launcher.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Subject;
 import net.statemesh.images.Digest;
 import net.statemesh.images.RegistryReplica;
@@ -30,61 +26,45 @@ public final class ReplicaServer implements AutoCloseable {
     static final String BLOBS = "/v1/blobs/";
     static final ObjectMapper JSON = new ObjectMapper();
 
+    /** A large layer takes hours over a slow link. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofDays(1);
+
     /** @param projects the UID of each namespace, which tells a project from a deleted one of the same name */
     record Index(Map<String, String> projects, List<RegistryReplica.Link> links) {}
 
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpsServer server;
+    private final SmallHttpServer server;
 
     /** @param peer the only subject that may read; nodes have certificates of the same CA */
     public ReplicaServer(InetSocketAddress address, SSLContext tls, Subject peer, ImageReplication images)
             throws IOException {
-        server = HttpsServer.create(address, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
-            @Override
-            public void configure(HttpsParameters connection) {
-                SSLParameters parameters = tls.getDefaultSSLParameters();
-                parameters.setNeedClientAuth(true);
-                connection.setSSLParameters(parameters);
-            }
-        });
-        server.setExecutor(threads);
-        server.createContext("/", exchange -> {
-            try (exchange) {
-                X509Certificate caller = (X509Certificate)
-                        ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
-                if (Subject.of(caller).equals(peer)) {
-                    serve(exchange, images);
-                } else {
-                    exchange.sendResponseHeaders(403, -1);
-                }
-            }
-        });
-        server.start();
+        server = SmallHttpServer.at(address)
+                .tls(tls, ClientCertificate.REQUIRED)
+                .responseTimeout(RESPONSE_TIMEOUT)
+                .start(Map.of("/", exchange -> serve(exchange, peer, images)));
     }
 
     int port() {
-        return server.getAddress().getPort();
+        return server.address().getPort();
     }
 
-    private static void serve(HttpExchange exchange, ImageReplication images) throws IOException {
+    private static Response serve(HttpExchange exchange, Subject peer, ImageReplication images) throws IOException {
+        if (!Subject.of(SmallHttpServer.clientCertificate(exchange).orElseThrow())
+                .equals(peer)) {
+            return Response.empty(403);
+        }
         String path = exchange.getRequestURI().getPath();
         if (path.equals(INDEX)) {
-            Index index = images.index();
-            exchange.sendResponseHeaders(200, 0);
-            JSON.writeValue(exchange.getResponseBody(), index);
-        } else if (path.startsWith(BLOBS)) {
-            Path blob = images.blob(new Digest(path.substring(BLOBS.length())));
-            exchange.sendResponseHeaders(200, Files.size(blob));
-            Files.copy(blob, exchange.getResponseBody());
-        } else {
-            exchange.sendResponseHeaders(404, -1);
+            return Response.of(200, Map.of(), JSON.writeValueAsBytes(images.index()));
         }
+        if (path.startsWith(BLOBS)) {
+            Path blob = images.blob(new Digest(path.substring(BLOBS.length())));
+            return new Response(200, Map.of(), Files.size(blob), out -> Files.copy(blob, out));
+        }
+        return Response.empty(404);
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

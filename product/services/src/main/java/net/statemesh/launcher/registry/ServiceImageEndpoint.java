@@ -4,11 +4,10 @@ package net.statemesh.launcher.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.zone.image.ServiceImages;
@@ -17,14 +16,9 @@ import net.statemesh.zone.image.ServiceImages;
 record ServiceImageEndpoint(ImageAuthorizer authorizer, OnDemandImages images) {
     static final String PATH = "/service-images/";
 
-    void serve(HttpExchange exchange, Optional<Subject> certificate) throws IOException {
-        try (exchange) {
-            JsonNode response = respond(exchange, certificate);
-            byte[] body = response.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(response.path("code").asInt(200), body.length);
-            exchange.getResponseBody().write(body);
-        }
+    Response serve(HttpExchange exchange, Optional<Subject> certificate) {
+        JsonNode response = respond(exchange, certificate);
+        return Response.json(response.path("code").asInt(200), response.toString());
     }
 
     private JsonNode respond(HttpExchange exchange, Optional<Subject> certificate) {

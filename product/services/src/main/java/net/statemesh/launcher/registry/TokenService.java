@@ -4,30 +4,25 @@ package net.statemesh.launcher.registry;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.image.OnDemandImages;
@@ -47,8 +42,6 @@ public final class TokenService implements AutoCloseable {
     /** Further requests wait, up to the limit on connections. */
     private static final int MAX_CONCURRENT_REVIEWS = 8;
 
-    private static final int MAX_CONNECTIONS = 1024;
-    private static final int MAX_REQUEST_SECONDS = 30;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger LOG = Logger.getLogger(TokenService.class.getName());
 
@@ -56,8 +49,7 @@ public final class TokenService implements AutoCloseable {
     private final TokenSigner signer;
     private final Clock clock;
     private final Semaphore reviews = new Semaphore(MAX_CONCURRENT_REVIEWS, true);
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpsServer server;
+    private final SmallHttpServer server;
 
     /**
      * Starts listening.
@@ -73,37 +65,23 @@ public final class TokenService implements AutoCloseable {
         this.authorizer = new ImageAuthorizer(api, registry);
         this.signer = new TokenSigner(signingKey);
         this.clock = clock;
-        // The JDK's server takes its limits only from system properties.
-        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", Integer.toString(MAX_REQUEST_SECONDS));
-        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
-        server = HttpsServer.create(address, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
-            @Override
-            public void configure(HttpsParameters connection) {
-                SSLParameters parameters = tls.getDefaultSSLParameters();
-                parameters.setWantClientAuth(true);
-                connection.setSSLParameters(parameters);
-            }
-        });
-        server.setExecutor(threads);
-        server.createContext(PATH, this::serve);
-        server.start();
+        server =
+                SmallHttpServer.at(address).tls(tls, ClientCertificate.OPTIONAL).start(Map.of(PATH, this::respond));
     }
 
     /** Also serves the metrics history, whose callers have the same credentials. */
     public void serveHistory(MetricsHistory history) {
         HistoryEndpoint endpoint = new HistoryEndpoint(authorizer, history);
-        server.createContext(HistoryEndpoint.PATH, exchange -> endpoint.serve(exchange, certificate(exchange)));
+        server.serve(HistoryEndpoint.PATH, exchange -> endpoint.serve(exchange, certificate(exchange)));
     }
 
     /** Also lets users request the zone's service images. */
     public void serveImages(OnDemandImages images) {
         ServiceImageEndpoint endpoint = new ServiceImageEndpoint(authorizer, images);
-        server.createContext(ServiceImageEndpoint.PATH, exchange -> {
+        server.serve(ServiceImageEndpoint.PATH, exchange -> {
             reviews.acquireUninterruptibly();
             try {
-                endpoint.serve(exchange, certificate(exchange));
+                return endpoint.serve(exchange, certificate(exchange));
             } finally {
                 reviews.release();
             }
@@ -111,50 +89,37 @@ public final class TokenService implements AutoCloseable {
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return server.address().getPort();
     }
 
-    private record Response(int status, ObjectNode body) {
-        /** In the registry's own error format, which clients print. */
-        static Response error(int status, String code, String message) {
-            ObjectNode body = JSON.createObjectNode();
-            body.putArray("errors").addObject().put("code", code).put("message", message);
-            return new Response(status, body);
-        }
-    }
-
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            Response response = respond(exchange);
-            byte[] body = JSON.writeValueAsBytes(response.body());
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.getResponseHeaders().set("Cache-Control", "no-store");
-            exchange.sendResponseHeaders(response.status(), body.length);
-            exchange.getResponseBody().write(body);
-        }
+    /** Uses the registry's own error format, which clients print. */
+    private static Response error(int status, String code, String message) {
+        ObjectNode body = JSON.createObjectNode();
+        body.putArray("errors").addObject().put("code", code).put("message", message);
+        return Response.json(status, body.toString());
     }
 
     private Response respond(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");
         if (!List.of("GET", "POST").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, POST");
-            return Response.error(405, "UNSUPPORTED", "the method must be GET or POST");
+            return error(405, "UNSUPPORTED", "the method must be GET or POST");
         }
         TokenRequest request;
         try {
             request = TokenRequest.read(exchange);
         } catch (IllegalArgumentException e) {
-            return Response.error(400, "UNSUPPORTED", String.valueOf(e.getMessage()));
+            return error(400, "UNSUPPORTED", String.valueOf(e.getMessage()));
         }
         reviews.acquireUninterruptibly();
         try {
             return authorizer
                     .authenticate(certificate(exchange), request.username(), request.password())
                     .map(caller -> issue(caller, request.scopes()))
-                    .orElseGet(() ->
-                            Response.error(401, "UNAUTHORIZED", "the credentials are missing, expired or revoked"));
+                    .orElseGet(() -> error(401, "UNAUTHORIZED", "the credentials are missing, expired or revoked"));
         } catch (StateMeshException e) {
             LOG.log(Level.WARNING, "event=registry-token-not-issued reason=\"{0}\"", e.sentence());
-            return Response.error(503, "UNAVAILABLE", "the API server cannot authorize the request now");
+            return error(503, "UNAVAILABLE", "the API server cannot authorize the request now");
         } finally {
             reviews.release();
         }
@@ -178,31 +143,29 @@ public final class TokenService implements AutoCloseable {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Duration lifetime = caller instanceof Caller.Pod ? POD_LIFETIME : USER_LIFETIME;
         String token = signer.sign(caller.name(), granted, now, lifetime);
-        return new Response(
+        return Response.json(
                 200,
                 JSON.createObjectNode()
                         .put("token", token)
                         .put("access_token", token)
                         .put("expires_in", lifetime.toSeconds())
-                        .put("issued_at", now.toString()));
+                        .put("issued_at", now.toString())
+                        .toString());
     }
 
     /** A connection can outlive its certificate, so the validity is checked for each request. */
     private Optional<Subject> certificate(HttpExchange exchange) {
         try {
-            X509Certificate leaf =
-                    (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
-            return leaf.getNotAfter().toInstant().isBefore(clock.instant())
-                    ? Optional.empty()
-                    : Optional.of(Subject.of(leaf));
-        } catch (SSLPeerUnverifiedException | IllegalArgumentException _) {
+            return SmallHttpServer.clientCertificate(exchange)
+                    .filter(leaf -> !leaf.getNotAfter().toInstant().isBefore(clock.instant()))
+                    .map(Subject::of);
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

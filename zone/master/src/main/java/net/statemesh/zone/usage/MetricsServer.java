@@ -4,9 +4,6 @@ package net.statemesh.zone.usage;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -17,14 +14,15 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
+import net.statemesh.daemon.SmallHttpServer.Response;
 
 /** Serves {@code metrics.k8s.io} to the API server, which authorizes each request before it forwards it. */
 public final class MetricsServer implements AutoCloseable {
@@ -33,8 +31,7 @@ public final class MetricsServer implements AutoCloseable {
             + "(?:/nodes|(?:/namespaces/(?<namespace>[-a-z0-9]+))?/(?<pods>pods))(?:/(?<name>[-a-z0-9.]+))?");
 
     private final ResourceMetrics metrics;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpsServer server;
+    private final SmallHttpServer server;
 
     /**
      * @param tls must trust only the CA of the API server's front proxy certificate, because every client may read
@@ -42,28 +39,13 @@ public final class MetricsServer implements AutoCloseable {
      */
     public MetricsServer(InetSocketAddress address, SSLContext tls, ResourceMetrics metrics) throws IOException {
         this.metrics = metrics;
-        SSLParameters mutual = tls.getDefaultSSLParameters();
-        mutual.setNeedClientAuth(true);
-        server = HttpsServer.create(address, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
-            @Override
-            public void configure(HttpsParameters connection) {
-                connection.setSSLParameters(mutual);
-            }
-        });
-        server.setExecutor(threads);
-        server.createContext("/", this::serve);
-        server.start();
+        server =
+                SmallHttpServer.at(address).tls(tls, ClientCertificate.REQUIRED).start(Map.of("/", this::serve));
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            ObjectNode response = respond(exchange.getRequestMethod(), exchange.getRequestURI());
-            byte[] body = response.toString().getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(response.path("code").asInt(200), body.length);
-            exchange.getResponseBody().write(body);
-        }
+    private Response serve(HttpExchange exchange) {
+        ObjectNode response = respond(exchange.getRequestMethod(), exchange.getRequestURI());
+        return Response.json(response.path("code").asInt(200), response.toString());
     }
 
     private ObjectNode respond(String method, URI uri) {
@@ -144,7 +126,6 @@ public final class MetricsServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }
