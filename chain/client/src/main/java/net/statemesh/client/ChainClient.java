@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.math.BigInteger;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Address;
+import net.statemesh.machine.HttpCall;
 
 /** A blocking, thread-safe JSON-RPC client for one chain node. It trusts the node's responses and does not retry. */
 public final class ChainClient {
@@ -95,20 +93,10 @@ public final class ChainClient {
     }
 
     private JsonNode post(ObjectNode request) {
-        try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) URI.create(url).toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_MILLIS);
-            connection.setReadTimeout(READ_MILLIS);
-            connection.setDoOutput(true);
-            connection.setRequestProperty("Content-Type", "application/json");
-            try (OutputStream out = connection.getOutputStream()) {
-                out.write(JSON.writeValueAsBytes(request));
-            }
-            try (InputStream in = connection.getInputStream()) {
-                return JSON.readTree(in.readNBytes(MAX_RESPONSE_BYTES));
-            }
-        } catch (IOException | IllegalArgumentException | ClassCastException e) {
+        try (HttpCall call = new HttpCall(URI.create(url), CONNECT_MILLIS, READ_MILLIS)) {
+            call.postJson(JSON.writeValueAsBytes(request));
+            return JSON.readTree(call.body(MAX_RESPONSE_BYTES).readAllBytes());
+        } catch (IOException | IllegalArgumentException e) {
             throw new StateMeshException(
                     ChainClientErrors.NO_CHAIN,
                     "No chain node responds at '" + url + "'.",

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
@@ -20,6 +19,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import net.statemesh.machine.BoundedHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +35,10 @@ final class RegistryHttp implements AutoCloseable {
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final URI root;
-    private final HttpClient registry;
+    private final BoundedHttpClient registry;
     private final @Nullable String apiToken;
     private final TokenSource tokens;
-    private @Nullable HttpClient elsewhere;
+    private final BoundedHttpClient elsewhere = client(null, null);
 
     /** The last challenge, and the registry token that was issued for it. */
     private volatile @Nullable BearerChallenge challenge;
@@ -63,8 +63,7 @@ final class RegistryHttp implements AutoCloseable {
         this.apiToken = apiToken;
         this.tokens = tokens;
         this.root = URI.create((tls == null ? "http://" : "https://") + hostAndPort + "/v2/");
-        HttpClient.Builder builder = proxy == null ? builder() : builder().proxy(ProxySelector.of(proxy));
-        this.registry = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.registry = client(tls, proxy);
     }
 
     /** Returns the API's base URL. */
@@ -172,20 +171,22 @@ final class RegistryHttp implements AutoCloseable {
         return origin(uri).equals(origin(root));
     }
 
-    private static HttpResponse<byte[]> exchange(HttpRequest request, HttpClient client, BodyHandler<byte[]> body)
+    private static HttpResponse<byte[]> exchange(
+            HttpRequest request, BoundedHttpClient client, BodyHandler<byte[]> body)
             throws IOException, InterruptedException {
-        return client.send(request, body);
+        return client.streaming().send(request, body);
     }
 
     private static BodyHandler<byte[]> inMemory() {
-        return BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES);
+        return BoundedHttpClient.inMemory(MAX_ANSWER_BYTES);
     }
 
     private HttpResponse<byte[]> follow(HttpRequest request, BodyHandler<byte[]> body)
             throws IOException, InterruptedException {
         HttpRequest current = request;
         for (int redirects = 0; ; redirects++) {
-            HttpResponse<byte[]> answer = exchange(authorized(current), clientFor(current.uri()), body);
+            HttpResponse<byte[]> answer =
+                    exchange(authorized(current), isRegistry(current.uri()) ? registry : elsewhere, body);
             Optional<URI> next = REDIRECTS.contains(answer.statusCode()) ? location(answer) : Optional.empty();
             if (next.isEmpty() || redirects == MAX_REDIRECTS) {
                 return answer;
@@ -206,16 +207,6 @@ final class RegistryHttp implements AutoCloseable {
                         || ("http".equalsIgnoreCase(next.getScheme()) && "http".equalsIgnoreCase(asked.getScheme())));
     }
 
-    private synchronized HttpClient clientFor(URI uri) {
-        if (isRegistry(uri)) {
-            return registry;
-        }
-        if (elsewhere == null) {
-            elsewhere = builder().build();
-        }
-        return elsewhere;
-    }
-
     /** Normalizes the case of scheme and host, and adds the default port (RFC 3986, 6.2). */
     private static String origin(URI uri) {
         String scheme = String.valueOf(uri.getScheme()).toLowerCase(java.util.Locale.ROOT);
@@ -223,16 +214,20 @@ final class RegistryHttp implements AutoCloseable {
         return scheme + "://" + String.valueOf(uri.getHost()).toLowerCase(java.util.Locale.ROOT) + ":" + port;
     }
 
-    private static HttpClient.Builder builder() {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+    private static BoundedHttpClient client(@Nullable SSLContext tls, @Nullable InetSocketAddress proxy) {
+        return new BoundedHttpClient(options -> {
+            options.connectTimeout(CONNECT_TIMEOUT);
+            if (proxy != null) {
+                options.proxy(ProxySelector.of(proxy));
+            }
+            return tls == null ? options : options.sslContext(tls);
+        });
     }
 
     /** Also aborts a hanging upload. */
     @Override
-    public synchronized void close() {
-        registry.shutdownNow();
-        if (elsewhere != null) {
-            elsewhere.shutdownNow();
-        }
+    public void close() {
+        registry.close();
+        elsewhere.close();
     }
 }

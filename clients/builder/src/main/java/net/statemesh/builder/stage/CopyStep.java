@@ -24,6 +24,7 @@ import net.statemesh.builder.rootfs.Copier;
 import net.statemesh.builder.rootfs.RootFolder;
 import net.statemesh.builder.rootfs.Unpacker;
 import net.statemesh.images.Digest;
+import net.statemesh.machine.BoundedHttpClient;
 
 /** Carries out one COPY or ADD. */
 final class CopyStep {
@@ -99,15 +100,13 @@ final class CopyStep {
 
     private void download(String url) throws IOException {
         Path file = workspace.newPlace();
-        try (HttpClient http = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()) {
+        try (BoundedHttpClient http = new BoundedHttpClient(
+                options -> options.followRedirects(HttpClient.Redirect.NORMAL).connectTimeout(CONNECT_TIMEOUT))) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                     .timeout(RESPONSE_TIMEOUT)
                     .build();
-            int status = http.send(request, BodyHandlers.ofFile(file)).statusCode();
+            int status =
+                    http.streaming().send(request, BodyHandlers.ofFile(file)).statusCode();
             if (status != 200) {
                 throw new IOException("the server responded with status " + status);
             }

@@ -37,8 +37,8 @@ import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
@@ -46,14 +46,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientTls;
+import net.statemesh.machine.BoundedHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +63,7 @@ final class OidcProvider implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 256 << 10;
 
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private final String issuer;
     private final ClientID client;
     private final String clientSecret;
@@ -80,10 +79,8 @@ final class OidcProvider implements AutoCloseable {
         this.client = new ClientID(settings.text(SignInSetting.OIDC_CLIENT_ID));
         this.clientSecret = clientSecret;
         this.callback = callback;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(authorityPem.isEmpty() ? SSLContext.getDefault() : ClientTls.besidePlatform(authorityPem))
-                .build();
+        SSLContext tls = authorityPem.isEmpty() ? SSLContext.getDefault() : ClientTls.besidePlatform(authorityPem);
+        this.http = new BoundedHttpClient(options -> options.sslContext(tls));
     }
 
     URI authorizationUrl(String state, String nonce, String verifier) throws IOException, ParseException {
@@ -194,18 +191,19 @@ final class OidcProvider implements AutoCloseable {
                         HttpRequest.BodyPublishers.ofString(Objects.toString(request.getBody(), "")));
         request.getHeaderMap().forEach((name, values) -> values.forEach(value -> outgoing.header(name, value)));
         try {
-            HttpResponse<String> incoming = http.sendAsync(
-                            outgoing.build(),
-                            HttpResponse.BodyHandlers.limiting(
-                                    HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES))
-                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .join();
+            HttpResponse<String> incoming = http.send(
+                    outgoing.build(),
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES),
+                    TIMEOUT);
             HTTPResponse response = new HTTPResponse(incoming.statusCode());
             incoming.headers().firstValue("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
             response.setBody(incoming.body());
             return response;
-        } catch (CompletionException e) {
+        } catch (IOException e) {
             throw new IOException(request.getURI() + " does not respond: " + e.getCause(), e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the request was interrupted");
         }
     }
 
@@ -216,6 +214,6 @@ final class OidcProvider implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

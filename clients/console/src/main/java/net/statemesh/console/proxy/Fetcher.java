@@ -2,18 +2,17 @@
 package net.statemesh.console.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.zone.ZoneAccess;
 
 /** Makes an anonymous request to a service of the zone, and reads the whole response within limits. */
 public record Fetcher(ZoneAccess zone) {
-    private static final long TIMEOUT_SECONDS = 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
     public HttpResponse<byte[]> get(String service, URI url) {
@@ -29,15 +28,12 @@ public record Fetcher(ZoneAccess zone) {
     }
 
     private HttpResponse<byte[]> send(String service, HttpRequest.Builder request) {
-        CompletableFuture<HttpResponse<byte[]>> response = zone.anonymous()
-                .sendAsync(
-                        request.build(),
-                        HttpResponse.BodyHandlers.limiting(
-                                HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
-            return response.copy().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
-            response.cancel(true);
+            return zone.anonymousClient().send(request.build(), MAX_RESPONSE_BYTES, TIMEOUT);
+        } catch (IOException e) {
+            throw ConsoleErrors.unavailable(service, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             throw ConsoleErrors.unavailable(service, e);
         }
     }

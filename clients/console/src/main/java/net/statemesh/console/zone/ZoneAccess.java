@@ -16,6 +16,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.machine.BoundedHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /** The zone as the console sees it. It is thread-safe, and creates clients on first use. */
@@ -27,7 +28,7 @@ public final class ZoneAccess implements AutoCloseable {
     private final Cached<ZoneSettings> settings = new Cached<>(CACHED, this::readSettings);
     private final Cached<Optional<URI>> billing = new Cached<>(CACHED, this::readBilling);
     private @Nullable ApiClient own;
-    private @Nullable HttpClient anonymous;
+    private @Nullable BoundedHttpClient anonymous;
 
     public ZoneAccess(ConsoleConfig config) {
         this.config = config;
@@ -57,15 +58,16 @@ public final class ZoneAccess implements AutoCloseable {
     }
 
     /** Returns the shared client that trusts the zone CA and has no credentials. */
-    public synchronized HttpClient anonymous() {
+    public synchronized BoundedHttpClient anonymousClient() {
         if (anonymous == null) {
-            anonymous = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(CONNECT_TIMEOUT)
-                    .sslContext(ClientTls.context(anonymousIdentity()))
-                    .build();
+            anonymous = new BoundedHttpClient(options ->
+                    options.connectTimeout(CONNECT_TIMEOUT).sslContext(ClientTls.context(anonymousIdentity())));
         }
         return anonymous;
+    }
+
+    public HttpClient anonymous() {
+        return anonymousClient().streaming();
     }
 
     public Kubeconfig anonymousIdentity() {
@@ -126,7 +128,7 @@ public final class ZoneAccess implements AutoCloseable {
             own.close();
         }
         if (anonymous != null) {
-            anonymous.shutdownNow();
+            anonymous.close();
         }
     }
 }

@@ -5,10 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +24,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.client.ChainClientErrors;
+import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.payments.evm.Chain;
 
 /**
@@ -40,16 +39,13 @@ public final class BillingApi implements AutoCloseable {
 
     private final String url;
     private final Kubeconfig who;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
 
     public BillingApi(String url, Kubeconfig who) {
         this.url = url;
         this.who = who;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext(ClientTls.context(who))
-                .build();
+        this.http = new BoundedHttpClient(
+                options -> options.connectTimeout(CONNECT_TIMEOUT).sslContext(ClientTls.context(who)));
     }
 
     /** Returns empty if the zone is not billed. */
@@ -139,7 +135,7 @@ public final class BillingApi implements AutoCloseable {
     private JsonNode send(HttpRequest.Builder request) {
         try {
             HttpResponse<byte[]> response =
-                    http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+                    http.streaming().send(request.build(), BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
             JsonNode body = JSON.readTree(response.body());
             if (response.statusCode() >= 400) {
                 throw refusal(response.statusCode(), body);
@@ -176,6 +172,6 @@ public final class BillingApi implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -23,6 +23,7 @@ import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.BoundedHttpClient;
 
 /**
  * A client for one Kubernetes API server and one identity. Objects are JSON trees, and every failure is a
@@ -43,7 +44,7 @@ public final class ApiClient implements AutoCloseable {
     private final Kubeconfig who;
     private final URI endpoint;
     private final Duration responseTimeout;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
 
     public ApiClient(Kubeconfig who) {
         this(who, RESPONSE_TIMEOUT);
@@ -55,12 +56,10 @@ public final class ApiClient implements AutoCloseable {
         this.responseTimeout = responseTimeout;
         Kubeconfig reachable = ServerFailover.apply(who);
         this.endpoint = reachable.server();
-        this.http = http(reachable);
+        this.http = new BoundedHttpClient(options -> configure(options, reachable));
     }
 
-    private static HttpClient http(Kubeconfig who) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+    private static HttpClient.Builder configure(HttpClient.Builder builder, Kubeconfig who) {
         URI proxy = who.route().proxy();
         if (proxy != null) {
             int port = proxy.getPort() < 0 ? HTTP_PORT : proxy.getPort();
@@ -74,7 +73,7 @@ public final class ApiClient implements AutoCloseable {
                 builder.sslParameters(parameters);
             }
         }
-        return builder.build();
+        return builder.connectTimeout(CONNECT_TIMEOUT);
     }
 
     public Kubeconfig who() {
@@ -180,11 +179,11 @@ public final class ApiClient implements AutoCloseable {
     /** Streams a response body without a timeout, for logs and watches. */
     public InputStream stream(String path) {
         try {
-            HttpResponse<InputStream> response = http.send(
-                    HttpRequest.newBuilder(URI.create(base() + path))
-                            .headers(headers())
-                            .build(),
-                    BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = http().send(
+                            HttpRequest.newBuilder(URI.create(base() + path))
+                                    .headers(headers())
+                                    .build(),
+                            BodyHandlers.ofInputStream());
             if (response.statusCode() >= 400) {
                 try (InputStream body = response.body()) {
                     throw ApiFailures.of(response.statusCode(), tree(body.readNBytes(MAX_RESPONSE_BYTES)), path, who);
@@ -199,7 +198,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     HttpClient http() {
-        return http;
+        return http.streaming();
     }
 
     /** Returns the server's URL without a trailing slash. */
@@ -222,7 +221,7 @@ public final class ApiClient implements AutoCloseable {
 
     private HttpResponse<byte[]> send(HttpRequest.Builder request) {
         try {
-            return http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+            return http().send(request.build(), BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
         } catch (IOException e) {
             throw ApiFailures.unreachable(who, e);
         } catch (InterruptedException e) {
@@ -266,6 +265,6 @@ public final class ApiClient implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.machine.AddressScope;
+import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.postgres.Sql;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,17 +125,15 @@ public record Webhooks(Ledger ledger, String zone, boolean allowsPrivate) {
     }
 
     private boolean send(Call call) {
-        try (HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build()) {
-            HttpResponse<InputStream> response = http.send(
-                    HttpRequest.newBuilder(check(call.url()))
-                            .timeout(TIMEOUT)
-                            .header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofString(call.body()))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofInputStream());
+        try (BoundedHttpClient http = new BoundedHttpClient(options -> options.connectTimeout(TIMEOUT))) {
+            HttpResponse<InputStream> response = http.streaming()
+                    .send(
+                            HttpRequest.newBuilder(check(call.url()))
+                                    .timeout(TIMEOUT)
+                                    .header("Content-Type", "application/json")
+                                    .POST(HttpRequest.BodyPublishers.ofString(call.body()))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             LOG.info("project={} event=webhook-called status={}", call.project(), response.statusCode());
             return response.statusCode() / 100 == 2;

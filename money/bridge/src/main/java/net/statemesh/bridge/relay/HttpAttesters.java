@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bridge.relay;
 
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import net.statemesh.bridge.route.Attestation;
@@ -23,6 +19,7 @@ import net.statemesh.bridge.route.Policy;
 import net.statemesh.bridge.route.Route;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.evm.type.Word;
+import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Json;
 
@@ -39,8 +36,7 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
     public record Health(List<String> problems) {}
 
     private final List<Policy.Member> members;
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final BoundedHttpClient http = new BoundedHttpClient(options -> options);
 
     public HttpAttesters(Route route) {
         members = route.policy().attesters();
@@ -111,18 +107,11 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
 
     private <T> Optional<T> request(Policy.Member member, String path, HttpRequest.Builder request, Class<T> type) {
         try {
-            CompletableFuture<HttpResponse<String>> response = http.sendAsync(
-                    request.uri(URI.create(member.url() + path)).build(),
-                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
-            try {
-                return Optional.of(Json.parse(
-                        "The response",
-                        response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).body(),
-                        type));
-            } finally {
-                response.cancel(true);
-            }
-        } catch (ExecutionException | TimeoutException | RuntimeException _) {
+            request.uri(URI.create(member.url() + path));
+            byte[] body =
+                    http.send(request.build(), MAX_RESPONSE_BYTES, TIMEOUT).body();
+            return Optional.of(Json.parse("The response", new String(body, StandardCharsets.UTF_8), type));
+        } catch (IOException | RuntimeException _) {
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -132,6 +121,6 @@ public final class HttpAttesters implements Attesters, AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -10,15 +10,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.metering.zone.MeteredNode;
@@ -32,10 +31,7 @@ final class NodeClient implements AutoCloseable {
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .version(HttpClient.Version.HTTP_1_1)
-            .build();
+    private final BoundedHttpClient http = new BoundedHttpClient(options -> options.proxy(HttpClient.Builder.NO_PROXY));
     private final int port;
 
     NodeClient(int port) {
@@ -58,28 +54,21 @@ final class NodeClient implements AutoCloseable {
                 LOG.warn("event=usage-records-rejected nodeKey={} count={}", node.key(), lines.size() - valid.size());
             }
             return Optional.of(valid);
-        } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
-            LOG.warn("event=usage-not-collected address={} cause=\"{}\"", node.address(), e.toString());
+        } catch (IOException | IllegalArgumentException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            LOG.warn("event=usage-not-collected address={} cause=\"{}\"", node.address(), cause.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return Optional.empty();
     }
 
-    private String get(HttpRequest request)
-            throws IOException, ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> pending = http.sendAsync(
-                request,
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), NodeMeter.MAX_PAGE_BYTES));
-        try {
-            HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("status " + response.statusCode());
-            }
-            return response.body();
-        } finally {
-            pending.cancel(true);
+    private String get(HttpRequest request) throws IOException, InterruptedException {
+        HttpResponse<byte[]> response = http.send(request, NodeMeter.MAX_PAGE_BYTES, TIMEOUT);
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("status " + response.statusCode());
         }
+        return new String(response.body(), StandardCharsets.UTF_8);
     }
 
     private static Optional<Evidence> parse(MeteredNode node, String line) {
@@ -96,6 +85,6 @@ final class NodeClient implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketException;
@@ -20,7 +19,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
@@ -33,7 +31,7 @@ import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.SignedRequest;
 import net.statemesh.join.protocol.ZoneProfile;
-import org.jspecify.annotations.Nullable;
+import net.statemesh.machine.HttpCall;
 
 /** Calls the enrollment service on the first control machine that is available. It trusts only the zone's CA. */
 public final class EnrollmentClient {
@@ -147,25 +145,17 @@ public final class EnrollmentClient {
     }
 
     private String post(URI url, String request) throws IOException {
-        HttpsURLConnection connection = (HttpsURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-        try {
-            connection.setSSLSocketFactory(tls().getSocketFactory());
-            connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-            connection.setReadTimeout(READ_TIMEOUT_MILLIS);
-            connection.setInstanceFollowRedirects(false);
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(request.getBytes(UTF_8));
-            if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
-                return text(connection.getInputStream());
+        try (HttpCall call = new HttpCall(url, Proxy.NO_PROXY, CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)) {
+            call.tls(tls().getSocketFactory()).withoutRedirects().postJson(request.getBytes(UTF_8));
+            String response = call.text(EnrollmentJson.MAX_MESSAGE_BYTES);
+            if (call.status() == HttpURLConnection.HTTP_OK) {
+                return response;
             }
-            Messages.Failure failure = EnrollmentJson.read(text(connection.getErrorStream()), Messages.Failure.class);
+            Messages.Failure failure = EnrollmentJson.read(response, Messages.Failure.class);
             if (failure.error().kind() == ErrorKind.PLATFORM) {
                 throw new IOException(failure.message());
             }
             throw new StateMeshException(failure.error(), failure.message(), List.of(), failure.next());
-        } finally {
-            connection.disconnect();
         }
     }
 
@@ -177,10 +167,6 @@ public final class EnrollmentClient {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has TLS 1.3", e);
         }
-    }
-
-    private static String text(@Nullable InputStream body) throws IOException {
-        return body == null ? "" : new String(body.readNBytes(EnrollmentJson.MAX_MESSAGE_BYTES), UTF_8);
     }
 
     private static Throwable rootCause(Throwable failure) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.HttpCall;
 import net.statemesh.machines.VmErrors;
 import net.statemesh.machines.input.DiskImage;
 
@@ -25,17 +26,13 @@ final class Download {
 
     /** Follows redirects, except from HTTPS to HTTP or back. */
     static void to(Path file, String url, Consumer<String> log) {
-        try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) new URI(url).toURL().openConnection();
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw failed("the server responded with HTTP " + connection.getResponseCode());
+        try (HttpCall call = new HttpCall(new URI(url), TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {
+            if (call.status() != HttpURLConnection.HTTP_OK) {
+                throw failed("the server responded with HTTP " + call.status());
             }
-            long totalBytes = connection.getContentLengthLong();
+            long totalBytes = call.sizeBytes();
             DiskImage.checkFileSize(totalBytes);
-            try (ReadableByteChannel in = Channels.newChannel(connection.getInputStream());
+            try (ReadableByteChannel in = Channels.newChannel(call.body(Long.MAX_VALUE));
                     FileChannel out = FileChannel.open(
                             file,
                             StandardOpenOption.CREATE,
@@ -45,9 +42,6 @@ final class Download {
                     DiskImage.checkFileSize(out.size());
                     log.accept("downloaded " + (out.size() >> 20) + (totalBytes < 0 ? "" : " of " + (totalBytes >> 20))
                             + " MiB");
-                }
-                if (out.size() < totalBytes) {
-                    throw failed("the response is truncated after " + out.size() + " of " + totalBytes + " bytes");
                 }
             }
         } catch (IOException | URISyntaxException | IllegalArgumentException e) {

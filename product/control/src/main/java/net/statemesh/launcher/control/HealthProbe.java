@@ -6,9 +6,9 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.machine.HttpCall;
 
 /** Requests the health endpoints of control machines, as the administrator where they use TLS. */
 public final class HealthProbe {
@@ -32,17 +32,11 @@ public final class HealthProbe {
     record Response(int status, Instant date) {}
 
     static Response get(ZoneFolder folder, String url) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url).toURL().openConnection();
-        try {
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
-            if (connection instanceof HttpsURLConnection secure) {
-                secure.setSSLSocketFactory(MutualTls.administrator(folder).getSocketFactory());
+        try (HttpCall call = new HttpCall(URI.create(url), TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {
+            if (url.startsWith("https:")) {
+                call.tls(MutualTls.administrator(folder).getSocketFactory());
             }
-            return new Response(connection.getResponseCode(), Instant.ofEpochMilli(connection.getDate()));
-        } finally {
-            connection.disconnect();
+            return new Response(call.status(), Instant.ofEpochMilli(call.dateMillis()));
         }
     }
 }

@@ -2,21 +2,15 @@
 package net.statemesh.launcher.prometheus;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.metrics.v1beta1.PodMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +21,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import net.statemesh.api.Labels;
 import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Metrics;
+import net.statemesh.daemon.SmallHttpServer;
+import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
+import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.machine.HttpCall;
 import net.statemesh.machine.Parts;
 
 /**
@@ -44,6 +41,7 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
 
     private static final Logger LOG = Logger.getLogger(ApplicationMetrics.class.getName());
     private static final int ROUTER_TIMEOUT_MILLIS = 3000;
+    private static final int MAX_ROUTER_BYTES = 64 << 20;
 
     /** Together with the router's, it stays below the ten seconds that Prometheus waits. */
     private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(5);
@@ -58,47 +56,27 @@ public record ApplicationMetrics(KubernetesClient client, BooleanSupplier leads,
         Parts parts = new Parts();
         if (prometheus.isEnabled() && Files.exists(prometheus.folder().certificate(Prometheus.NAME))) {
             SSLContext tls = MutualTls.of(prometheus.folder(), Prometheus.NAME);
-            SSLParameters mutual = tls.getDefaultSSLParameters();
-            mutual.setNeedClientAuth(true);
-            HttpsServer server = HttpsServer.create(new InetSocketAddress(address, PORT), 0);
-            server.setHttpsConfigurator(new HttpsConfigurator(tls) {
-                @Override
-                public void configure(HttpsParameters connection) {
-                    connection.setSSLParameters(mutual);
-                }
-            });
-            server.setExecutor(Thread::startVirtualThread);
             UsageSamples usage = new UsageSamples(() -> series(pods.get()), USAGE_TIMEOUT, System::nanoTime);
-            server.createContext(Metrics.PATH, exchange -> respond(exchange, usage));
-            server.start();
-            parts.keep(() -> server.stop(0));
+            parts.keep(SmallHttpServer.at(new InetSocketAddress(address, PORT))
+                    .tls(tls, ClientCertificate.REQUIRED)
+                    .start(Map.of(Metrics.PATH, exchange -> respond(exchange, usage))));
         }
         return parts;
     }
 
-    private void respond(HttpExchange exchange, UsageSamples usage) throws IOException {
-        try (exchange) {
-            X509Certificate peer =
-                    (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
-            if (!Subject.of(peer).commonName().equals(Prometheus.USER)) {
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_FORBIDDEN, -1);
-                return;
-            }
-            byte[] body = (requests() + (leads.getAsBoolean() ? usage.get() : "")).getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", Metrics.TYPE);
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
-            exchange.getResponseBody().write(body);
+    private Response respond(HttpExchange exchange, UsageSamples usage) {
+        Subject peer = Subject.of(SmallHttpServer.clientCertificate(exchange).orElseThrow());
+        if (!peer.commonName().equals(Prometheus.USER)) {
+            return Response.empty(HttpURLConnection.HTTP_FORBIDDEN);
         }
+        return Response.text(
+                HttpURLConnection.HTTP_OK, Metrics.TYPE, requests() + (leads.getAsBoolean() ? usage.get() : ""));
     }
 
-    private String requests() throws IOException {
-        var router = URI.create("http://127.0.0.1:" + routerStatusPort + "/metrics/applications")
-                .toURL()
-                .openConnection();
-        router.setConnectTimeout(ROUTER_TIMEOUT_MILLIS);
-        router.setReadTimeout(ROUTER_TIMEOUT_MILLIS);
-        try (InputStream page = router.getInputStream()) {
-            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+    private String requests() {
+        URI url = URI.create("http://127.0.0.1:" + routerStatusPort + "/metrics/applications");
+        try (HttpCall router = new HttpCall(url, ROUTER_TIMEOUT_MILLIS, ROUTER_TIMEOUT_MILLIS)) {
+            return new String(router.body(MAX_ROUTER_BYTES).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             LOG.log(Level.FINE, "event=router-metrics-not-read", e);
             return "";

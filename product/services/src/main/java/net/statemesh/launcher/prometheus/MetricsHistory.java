@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,14 +13,15 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import net.statemesh.launcher.pki.MutualTls;
+import net.statemesh.machine.HttpCall;
 
 /** Reads the history of one application from Prometheus. The queries are fixed, so a caller cannot reach other projects' series. */
 public record MetricsHistory(Prometheus prometheus, InstantSource clock) {
     private static final int POINTS = 60;
     private static final int TIMEOUT_MILLIS = 25_000;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Successive leaders report the same gauges, while each router reports its own requests. */
@@ -62,15 +62,10 @@ public record MetricsHistory(Prometheus prometheus, InstantSource clock) {
     }
 
     private JsonNode query(SSLSocketFactory tls, String parameters) throws IOException {
-        HttpsURLConnection connection = (HttpsURLConnection) URI.create(
-                        "https://" + prometheus.address() + ":" + Prometheus.PORT + "/api/v1/query_range?" + parameters)
-                .toURL()
-                .openConnection();
-        connection.setSSLSocketFactory(tls);
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        try (InputStream body = connection.getInputStream()) {
-            return JSON.readTree(body).at("/data/result/0/values");
+        URI url = URI.create(
+                "https://" + prometheus.address() + ":" + Prometheus.PORT + "/api/v1/query_range?" + parameters);
+        try (HttpCall call = new HttpCall(url, TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {
+            return JSON.readTree(call.tls(tls).body(MAX_RESPONSE_BYTES)).at("/data/result/0/values");
         }
     }
 }

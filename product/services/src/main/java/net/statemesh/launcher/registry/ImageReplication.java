@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import net.statemesh.images.Digest;
 import net.statemesh.images.RegistryReplica;
 import net.statemesh.images.RegistryStorage;
 import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.machine.HttpCall;
 
 /** Copies images from the registries of other control machines. Deletions are not copied, because each machine collects its own garbage. */
 public final class ImageReplication {
@@ -103,13 +103,10 @@ public final class ImageReplication {
         return root.resolve("projects.json");
     }
 
-    /** Unlike the JDK's newer client, this one times out when a body stalls. */
+    /** The size is not limited, because the peer is a control machine and a layer can have any size. */
     private InputStream get(String peer, String path) throws IOException {
-        HttpsURLConnection connection = (HttpsURLConnection)
-                URI.create("https://" + peer + path).toURL().openConnection();
-        connection.setSSLSocketFactory(sockets);
-        connection.setConnectTimeout(CONNECT_MILLIS);
-        connection.setReadTimeout(READ_MILLIS);
-        return connection.getInputStream();
+        return new HttpCall(URI.create("https://" + peer + path), CONNECT_MILLIS, READ_MILLIS)
+                .tls(sockets)
+                .body(Long.MAX_VALUE);
     }
 }

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +29,11 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.machine.HttpCall;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class ImageReplicationTest {
@@ -128,6 +134,26 @@ class ImageReplicationTest {
     void nodeCannotReadAndLinkCannotLeaveTheRegistry() {
         assertThatThrownBy(() -> replication(here, "node").pull(peer)).hasMessageContaining("code: 403");
         assertThatThrownBy(() -> push(here, "../" + TAG, "one", 1)).hasMessageContaining("is not a link");
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void serverClosesWhileAPeerDoesNotRead() throws IOException {
+        Digest digest = push(there, TAG, "one", 1_000).digest();
+        try (RandomAccessFile blob =
+                new RandomAccessFile(new RegistryReplica(there).blob(digest).toFile(), "rw")) {
+            blob.setLength(1 << 30);
+        }
+        try (HttpCall call = new HttpCall(URI.create("https://" + peer + ReplicaServer.BLOBS + digest), 0, 0)) {
+            InputStream body = call.tls(
+                            MutualTls.of(new ZoneFolder(keys), "master").getSocketFactory())
+                    .body(Long.MAX_VALUE);
+
+            server.close();
+
+            assertThatThrownBy(() -> body.transferTo(OutputStream.nullOutputStream()))
+                    .isInstanceOf(IOException.class);
+        }
     }
 
     private static ImageReplication replication(Path root, String identity) throws IOException {

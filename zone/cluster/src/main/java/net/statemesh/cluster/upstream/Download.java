@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.Sha256;
+import net.statemesh.machine.HttpCall;
 import net.statemesh.machine.ListenAddress;
 
 /** Copies an artifact to a local file and verifies its checksum. */
@@ -65,27 +65,18 @@ final class Download {
     }
 
     private static void transfer(URI source, Path file, Consumer<String> progress) throws IOException {
-        URLConnection connection = source.toURL().openConnection(proxy(source));
-        connection.setConnectTimeout(STALL_MILLIS);
-        connection.setReadTimeout(STALL_MILLIS);
         long totalBytes = 0;
-        try (InputStream in = connection.getInputStream();
+        try (HttpCall call = new HttpCall(source, proxy(source), STALL_MILLIS, STALL_MILLIS);
+                InputStream in = call.body(MAX_BYTES);
                 OutputStream out = Files.newOutputStream(file)) {
             byte[] buffer = new byte[1 << 16];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 out.write(buffer, 0, count);
                 totalBytes += count;
-                if (totalBytes > MAX_BYTES) {
-                    throw new IOException("the response is larger than " + MAX_BYTES + " bytes");
-                }
                 if (totalBytes % REPORT_BYTES < count) {
                     progress.accept((totalBytes >> 20) + " MiB downloaded");
                 }
             }
-        }
-        if (totalBytes < connection.getContentLengthLong()) {
-            throw new IOException("the connection closed after " + totalBytes + " of "
-                    + connection.getContentLengthLong() + " bytes");
         }
     }
 

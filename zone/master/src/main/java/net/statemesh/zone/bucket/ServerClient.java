@@ -8,16 +8,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.zone.plan.bucket.ServerDeclaration;
 import net.statemesh.zone.plan.bucket.ServerReport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the admin API of object servers. Responses are limited in size and time, because a project's owner controls the
@@ -30,7 +27,8 @@ final class ServerClient implements AutoCloseable {
     private static final int MAX_MESSAGE_CHARS = 200;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private @Nullable HttpClient http;
+    private final BoundedHttpClient http = new BoundedHttpClient(
+            options -> options.proxy(HttpClient.Builder.NO_PROXY).connectTimeout(CONNECT_TIMEOUT));
 
     /** A server's pod and the token that it accepts. */
     record Target(InetAddress address, String token) {
@@ -62,44 +60,19 @@ final class ServerClient implements AutoCloseable {
     }
 
     private ServerReport send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> pending = http().sendAsync(
-                        request.build(),
-                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
-        try {
-            HttpResponse<String> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            String body = response.body();
-            if (response.statusCode() != 200) {
-                throw new IOException("status " + response.statusCode() + ": "
-                        + body.substring(0, Math.min(body.length(), MAX_MESSAGE_CHARS))
-                                .replaceAll("\\p{Cntrl}", " "));
-            }
-            return Optional.ofNullable(JSON.readValue(body, ServerReport.class))
-                    .orElseThrow(() -> new IOException("the response is empty"));
-        } catch (ExecutionException e) {
-            throw new IOException("the connection failed", e);
-        } catch (TimeoutException e) {
-            throw new IOException("no response within " + TIMEOUT.toSeconds() + " s", e);
-        } finally {
-            pending.cancel(true);
+        HttpResponse<byte[]> response = http.send(request.build(), MAX_RESPONSE_BYTES, TIMEOUT);
+        String body = new String(response.body(), StandardCharsets.UTF_8);
+        if (response.statusCode() != 200) {
+            throw new IOException("status " + response.statusCode() + ": "
+                    + body.substring(0, Math.min(body.length(), MAX_MESSAGE_CHARS))
+                            .replaceAll("\\p{Cntrl}", " "));
         }
-    }
-
-    /** A zone without buckets needs no client, and so no selector thread. */
-    private synchronized HttpClient http() {
-        if (http == null) {
-            http = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .connectTimeout(CONNECT_TIMEOUT)
-                    .build();
-        }
-        return http;
+        return Optional.ofNullable(JSON.readValue(body, ServerReport.class))
+                .orElseThrow(() -> new IOException("the response is empty"));
     }
 
     @Override
-    public synchronized void close() {
-        if (http != null) {
-            http.shutdownNow();
-        }
+    public void close() {
+        http.close();
     }
 }

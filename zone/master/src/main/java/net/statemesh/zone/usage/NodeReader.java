@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,10 +14,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import net.statemesh.machine.BoundedHttpClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,19 +29,14 @@ public final class NodeReader implements AutoCloseable {
     private static final Duration CACHED = Duration.ofSeconds(5);
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private final Function<String, URI> location;
     private final Map<String, CompletableFuture<JsonNode>> recent = new ConcurrentHashMap<>();
 
     /** @param location returns the document's URL for a node's IP address */
     public NodeReader(SSLContext tls, Function<String, URI> location) {
         this.location = location;
-        http = HttpClient.newBuilder()
-                .sslContext(tls)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build();
+        http = new BoundedHttpClient(options -> options.sslContext(tls).proxy(HttpClient.Builder.NO_PROXY));
     }
 
     /**
@@ -54,35 +48,27 @@ public final class NodeReader implements AutoCloseable {
     }
 
     private CompletableFuture<JsonNode> request(String address) {
-        URI uri = location.apply(address);
-        CompletableFuture<HttpResponse<byte[]>> response = http.sendAsync(
-                HttpRequest.newBuilder(uri).build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
-        after(TIMEOUT).execute(() -> response.cancel(true));
-        after(CACHED).execute(() -> recent.keySet().remove(address));
-        return response.thenApply(NodeReader::parse).exceptionally(failure -> {
-            LOG.debug("event=usage-not-read url={}", uri, failure);
-            return MissingNode.getInstance();
-        });
+        HttpRequest request = HttpRequest.newBuilder(location.apply(address)).build();
+        CompletableFuture.delayedExecutor(CACHED.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                .execute(() -> recent.keySet().remove(address));
+        return CompletableFuture.supplyAsync(() -> fetch(request), Thread::startVirtualThread);
     }
 
-    private static Executor after(Duration delay) {
-        return CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-    }
-
-    private static JsonNode parse(HttpResponse<byte[]> response) {
+    private JsonNode fetch(HttpRequest request) {
         try {
+            HttpResponse<byte[]> response = http.send(request, MAX_RESPONSE_BYTES, TIMEOUT);
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("status " + response.statusCode());
             }
             return JSON.readTree(response.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            LOG.debug("event=usage-not-read url={}", request.uri(), e);
+            return MissingNode.getInstance();
         }
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

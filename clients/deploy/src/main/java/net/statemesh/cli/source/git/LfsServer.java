@@ -18,7 +18,6 @@ import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
@@ -35,10 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import net.statemesh.images.Digest;
+import net.statemesh.machine.BoundedHttpClient;
 
 /**
  * A client of one repository's Git LFS server (Git LFS Batch API, basic transfers). The server's address follows from
@@ -57,7 +55,7 @@ final class LfsServer implements AutoCloseable {
     private final Instant deadline;
     private final LfsNetwork network;
     private final boolean allowsPrivate;
-    private final HttpClient http;
+    private final BoundedHttpClient http;
     private final Map<String, JsonNode> located = new HashMap<>();
 
     /** @param address the address that is being deployed; its credentials are sent only to its own server */
@@ -71,25 +69,22 @@ final class LfsServer implements AutoCloseable {
         this.network = network;
         // The commit chooses the remote of a submodule, so a private remote alone is not enough.
         this.allowsPrivate = network.isPrivate(address.url()) && network.isPrivate(remote);
-        this.http = HttpClient.newBuilder()
-                .proxy(new ProxySelector() {
-                    @Override
-                    public List<Proxy> select(URI uri) {
-                        try {
-                            return List.of(network.proxies().proxyOf(uri));
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    }
+        ProxySelector proxies = new ProxySelector() {
+            @Override
+            public List<Proxy> select(URI uri) {
+                try {
+                    return List.of(network.proxies().proxyOf(uri));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
 
-                    @Override
-                    public void connectFailed(URI uri, SocketAddress proxy, IOException cause) {
-                        // The request reports the failure.
-                    }
-                })
-                .connectTimeout(CONNECT_TIMEOUT)
-                .version(HttpClient.Version.HTTP_1_1)
-                .build();
+            @Override
+            public void connectFailed(URI uri, SocketAddress proxy, IOException cause) {
+                // The request reports the failure.
+            }
+        };
+        this.http = new BoundedHttpClient(options -> options.proxy(proxies).connectTimeout(CONNECT_TIMEOUT));
     }
 
     /** Asks where the files of the following downloads are. */
@@ -102,7 +97,7 @@ final class LfsServer implements AutoCloseable {
                 HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body.toString())),
                 endpoint,
                 Map.of("Accept", MEDIA_TYPE, "Content-Type", MEDIA_TYPE),
-                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+                BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
         located.clear();
         try {
             JSON.readTree(response)
@@ -189,12 +184,11 @@ final class LfsServer implements AutoCloseable {
                 ? BodySubscribers.mapping(body.apply(response), Optional::of)
                 : BodySubscribers.limiting(BodySubscribers.replacing(Optional.<T>empty()), MAX_RESPONSE_BYTES);
         try {
-            return http.sendAsync(request, ifSuccessful)
-                    .get(Duration.between(Instant.now(), deadline).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException("the request to " + request.uri().getHost() + " failed: " + e.getCause(), e);
-        } catch (TimeoutException e) {
-            throw new IOException("the downloads took more than " + Git.LIMIT.toMinutes() + " minutes", e);
+            return http.send(request, ifSuccessful, Duration.between(Instant.now(), deadline));
+        } catch (IOException e) {
+            throw e.getCause() instanceof TimeoutException
+                    ? new IOException("the downloads took more than " + Git.LIMIT.toMinutes() + " minutes", e)
+                    : new IOException("the request to " + request.uri().getHost() + " failed: " + e.getCause(), e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the download was interrupted");
@@ -207,6 +201,6 @@ final class LfsServer implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }
