@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.machine.LabelMatcher;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a pod's {@code nodeSelector} and required node affinity (Kubernetes API, core/v1). */
@@ -48,17 +49,14 @@ final class NodeSelection {
 
     private static boolean matches(NodeSelectorRequirement wanted, @Nullable String value) {
         return switch (wanted.getOperator()) {
-            case "In" -> value != null && wanted.getValues().contains(value);
-            case "NotIn" -> value == null || !wanted.getValues().contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
             case "Gt" -> number(value) > number(wanted.getValues().getFirst());
             case "Lt" ->
                 value != null && number(value) < number(wanted.getValues().getFirst());
-            default -> false;
+            default -> LabelMatcher.matches(wanted.getOperator(), wanted.getValues(), value);
         };
     }
 
+    /** Unlike the scheduler, the agent orders a value that is not an integer below all integers. */
     private static long number(@Nullable String value) {
         return value != null && value.matches("-?\\d{1,18}") ? Long.parseLong(value) : Long.MIN_VALUE;
     }

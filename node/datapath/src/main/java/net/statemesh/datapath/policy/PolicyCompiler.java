@@ -158,7 +158,7 @@ public final class PolicyCompiler {
     private Stream<NetworkPolicy> selecting(String namespace, Map<String, String> labels) {
         return zone.policiesIn(namespace).stream()
                 .filter(policy -> policy.getSpec() != null
-                        && Selectors.matches(policy.getSpec().getPodSelector(), labels));
+                        && PolicyIndex.selects(policy.getSpec().getPodSelector(), labels));
     }
 
     /** Without policyTypes, a policy covers ingress, and covers egress only if it has egress rules. */
@@ -263,7 +263,7 @@ public final class PolicyCompiler {
                     unknown -> selected(inNamespaces)
                             .flatMap(zone::groupsIn)
                             .filter(groupFilter)
-                            .filter(group -> Selectors.matches(pods, group.labels()))
+                            .filter(group -> PolicyIndex.selects(pods, group.labels()))
                             .map(PodGroup::id)
                             .collect(Collectors.toUnmodifiableSet()));
             return new Peers.Pods(set);

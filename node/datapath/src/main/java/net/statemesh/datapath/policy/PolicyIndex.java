@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import net.statemesh.machine.LabelMatcher;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The namespaces, network policies and pod groups of a zone, indexed so that compiling a pod's rules reads only what
@@ -84,6 +87,16 @@ public final class PolicyIndex {
                 .<Collection<String>>map(label -> namespacesByLabel.getOrDefault(label, List.of()))
                 .min(Comparator.comparingInt(Collection::size))
                 .orElse(groups.keySet());
-        return candidates.stream().filter(name -> Selectors.matches(selector, labels.getOrDefault(name, Map.of())));
+        return candidates.stream().filter(name -> selects(selector, labels.getOrDefault(name, Map.of())));
+    }
+
+    /** A null or empty selector matches everything. */
+    static boolean selects(@Nullable LabelSelector selector, Map<String, String> labels) {
+        return selector == null
+                || (Objects.requireNonNullElse(selector.getMatchLabels(), Map.<String, String>of()).entrySet().stream()
+                                .allMatch(wanted -> wanted.getValue().equals(labels.get(wanted.getKey())))
+                        && selector.getMatchExpressions().stream()
+                                .allMatch(wanted -> LabelMatcher.matches(
+                                        wanted.getOperator(), wanted.getValues(), labels.get(wanted.getKey()))));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.machine.LabelMatcher;
 import org.jspecify.annotations.Nullable;
 
 /** Kubernetes' label selectors (meta/v1). */
@@ -20,7 +21,8 @@ public final class LabelSelectors {
         return selector != null
                 && labels.entrySet().containsAll(exact(selector).entrySet())
                 && selector.getMatchExpressions().stream()
-                        .allMatch(expression -> holds(expression, labels.get(expression.getKey())));
+                        .allMatch(wanted -> LabelMatcher.matches(
+                                wanted.getOperator(), wanted.getValues(), labels.get(wanted.getKey())));
     }
 
     public static boolean matches(@Nullable LabelSelector selector, HasMetadata object) {
@@ -40,16 +42,6 @@ public final class LabelSelectors {
     /** Returns the selector's matchLabels. */
     public static Map<String, String> exact(LabelSelector selector) {
         return Objects.requireNonNullElse(selector.getMatchLabels(), Map.of());
-    }
-
-    private static boolean holds(LabelSelectorRequirement expression, @Nullable String value) {
-        return switch (expression.getOperator()) {
-            case "In" -> value != null && expression.getValues().contains(value);
-            case "NotIn" -> value == null || !expression.getValues().contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
-            default -> false;
-        };
     }
 
     private static String text(LabelSelectorRequirement expression) {

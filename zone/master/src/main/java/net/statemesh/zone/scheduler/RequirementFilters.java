@@ -3,11 +3,10 @@ package net.statemesh.zone.scheduler;
 
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.Labels;
+import net.statemesh.machine.LabelMatcher;
 import org.jspecify.annotations.Nullable;
 
 /** The filters for node selectors, required node affinity and unsupported rules. */
@@ -41,7 +40,7 @@ final class RequirementFilters {
         }
         return "lack "
                 + pod.terms().stream()
-                        .map(term -> expressions(term).stream()
+                        .map(term -> term.getMatchExpressions().stream()
                                 .filter(expression -> !matches(expression, node))
                                 .map(RequirementFilters::describe)
                                 .collect(Collectors.joining(", ")))
@@ -56,14 +55,11 @@ final class RequirementFilters {
     }
 
     private static boolean matches(NodeSelectorTerm term, NodeFacts node) {
-        boolean empty = expressions(term).isEmpty() && term.getMatchFields().isEmpty();
+        boolean empty =
+                term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty();
         return !empty
-                && expressions(term).stream().allMatch(expression -> matches(expression, node))
+                && term.getMatchExpressions().stream().allMatch(expression -> matches(expression, node))
                 && term.getMatchFields().stream().allMatch(field -> matches(field, node.name()));
-    }
-
-    private static List<NodeSelectorRequirement> expressions(NodeSelectorTerm term) {
-        return term.getMatchExpressions();
     }
 
     private static boolean matches(NodeSelectorRequirement expression, NodeFacts node) {
@@ -71,27 +67,7 @@ final class RequirementFilters {
     }
 
     private static boolean matches(NodeSelectorRequirement expression, @Nullable String value) {
-        List<String> values = expression.getValues();
-        return switch (expression.getOperator()) {
-            case "In" -> value != null && values.contains(value);
-            case "NotIn" -> value == null || !values.contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
-            case "Gt" -> compared(value, values).filter(order -> order > 0).isPresent();
-            case "Lt" -> compared(value, values).filter(order -> order < 0).isPresent();
-            default -> false;
-        };
-    }
-
-    private static Optional<Integer> compared(@Nullable String value, List<String> values) {
-        if (value == null || values.size() != 1) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(Long.compare(Long.parseLong(value), Long.parseLong(values.getFirst())));
-        } catch (NumberFormatException e) {
-            return Optional.empty();
-        }
+        return LabelMatcher.matchesOrCompares(expression.getOperator(), expression.getValues(), value);
     }
 
     private static String describe(NodeSelectorRequirement expression) {

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,6 +12,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.ApiException;
+import net.statemesh.machine.LabelMatcher;
 
 /** A label selector in the form of the {@code labelSelector} parameter: equality-based and set-based requirements. */
 public record LabelSelector(List<Requirement> requirements) {
@@ -25,36 +24,10 @@ public record LabelSelector(List<Requirement> requirements) {
     private static final Pattern EXISTS = Pattern.compile("(!?)\\s*([^=!<>\\s(),]+)");
     private static final Pattern COMMA = Pattern.compile(",(?![^(]*\\))");
 
-    enum Operator {
-        IN,
-        NOT_IN,
-        EXISTS,
-        NOT_EXISTS,
-        LESS,
-        GREATER
-    }
-
-    record Requirement(String key, Operator operator, Set<String> values) {
+    record Requirement(String key, String operator, List<String> values) {
         boolean matches(JsonNode labels) {
-            JsonNode value = labels.path(key);
-            boolean present = value.isTextual();
-            return switch (operator) {
-                case IN -> present && values.contains(value.asText());
-                case NOT_IN -> !present || !values.contains(value.asText());
-                case EXISTS -> present;
-                case NOT_EXISTS -> !present;
-                case LESS -> present && compare(value.asText()) < 0;
-                case GREATER -> present && compare(value.asText()) > 0;
-            };
-        }
-
-        private int compare(String value) {
-            try {
-                return Long.compare(
-                        Long.parseLong(value), Long.parseLong(values.iterator().next()));
-            } catch (NumberFormatException e) {
-                return 0;
-            }
+            return LabelMatcher.matchesOrCompares(
+                    operator, values, labels.path(key).textValue());
         }
     }
 
@@ -120,30 +93,30 @@ public record LabelSelector(List<Requirement> requirements) {
     private static Requirement requirement(String part, String whole) {
         Matcher set = SET.matcher(part);
         if (set.matches()) {
-            Set<String> values = new TreeSet<>();
-            Arrays.stream(set.group(3).split(",", -1)).map(String::strip).forEach(values::add);
-            return new Requirement(set.group(1), set.group(2).equals("in") ? Operator.IN : Operator.NOT_IN, values);
+            List<String> values = Arrays.stream(set.group(3).split(",", -1))
+                    .map(String::strip)
+                    .toList();
+            return new Requirement(set.group(1), set.group(2).equals("in") ? "In" : "NotIn", values);
         }
         Matcher equality = EQUALITY.matcher(part);
         if (equality.matches()) {
-            return new Requirement(equality.group(1), operator(equality.group(2)), Set.of(equality.group(3)));
+            return new Requirement(equality.group(1), operator(equality.group(2)), List.of(equality.group(3)));
         }
         Matcher exists = EXISTS.matcher(part);
         if (exists.matches()) {
-            return new Requirement(
-                    exists.group(2), exists.group(1).isEmpty() ? Operator.EXISTS : Operator.NOT_EXISTS, Set.of());
+            return new Requirement(exists.group(2), exists.group(1).isEmpty() ? "Exists" : "DoesNotExist", List.of());
         }
         throw unparsable(
                 whole,
                 "found '" + part + "', expected: key, !key, key=value, key!=value, key in (a,b) or key notin (a,b)");
     }
 
-    private static Operator operator(String sign) {
+    private static String operator(String sign) {
         return switch (sign) {
-            case "!=" -> Operator.NOT_IN;
-            case "<" -> Operator.LESS;
-            case ">" -> Operator.GREATER;
-            default -> Operator.IN;
+            case "!=" -> "NotIn";
+            case "<" -> "Lt";
+            case ">" -> "Gt";
+            default -> "In";
         };
     }
 
