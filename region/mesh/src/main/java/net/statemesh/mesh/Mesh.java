@@ -2,8 +2,6 @@
 package net.statemesh.mesh;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +12,7 @@ import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.mesh.distribution.MembershipStore;
 import net.statemesh.mesh.distribution.Publisher;
@@ -101,13 +100,10 @@ public final class Mesh implements AutoCloseable {
     }
 
     private void run(MeshFolder folder, Optional<GrantSource> source) throws IOException {
-        FileChannel lock = parts.keep(FileChannel.open(
+        parts.keep(LockFile.take(
                 folder.path().resolve("lock"),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                () -> new IOException("another process uses " + folder.path()),
                 PosixFilePermissions.asFileAttribute(AtomicFile.OWNER_ONLY)));
-        if (lock.tryLock() == null) {
-            throw new IOException("another process uses " + folder.path());
-        }
         reconciler.reconcile();
         MeshConfig config = reconciler.applied().topology().config();
         parts.keep(new ProbeLoop(config.address(), paths, reconciler::wake));

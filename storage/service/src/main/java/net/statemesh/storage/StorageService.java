@@ -5,11 +5,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -26,6 +24,7 @@ import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Call;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.storage.catalog.CatalogClient;
 import net.statemesh.storage.catalog.CatalogServer;
@@ -120,12 +119,9 @@ public final class StorageService implements AutoCloseable, MeterBinder {
 
     private void lockFolder() throws IOException {
         AtomicFile.makeFolder(config.folder());
-        if (parts.keep(FileChannel.open(
-                                config.folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
-                        .tryLock()
-                == null) {
-            throw new IOException("another storage service uses " + config.folder());
-        }
+        parts.keep(LockFile.take(
+                config.folder().resolve("lock"),
+                () -> new IOException("another storage service uses " + config.folder())));
     }
 
     public Heads heads() {

@@ -2,11 +2,11 @@
 package net.statemesh.validator.node;
 
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ import java.util.zip.CRC32C;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 import net.statemesh.validator.core.SigningLog;
 
 /**
@@ -34,13 +35,13 @@ public final class SigningLogFile implements SigningLog, AutoCloseable {
     private static final int GENESIS_DIGITS = 8;
 
     private final Path file;
-    private final FileChannel lock;
+    private final Closeable lock;
     private final List<Bytes> events;
     private final ExecutorService flusher = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("chain-signing-log").daemon().factory());
     private FileChannel out;
 
-    private SigningLogFile(Path file, FileChannel lock) throws IOException {
+    private SigningLogFile(Path file, Closeable lock) throws IOException {
         this.file = file;
         this.lock = lock;
         events = Files.notExists(file) ? new ArrayList<>() : read(file);
@@ -55,27 +56,17 @@ public final class SigningLogFile implements SigningLog, AutoCloseable {
 
     /** Opens or creates the record. It fails if the record is damaged or another node uses it. */
     static SigningLogFile open(Path file) throws IOException {
-        FileChannel lock = FileChannel.open(
-                file.resolveSibling(file.getFileName() + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            if (!acquire(lock)) {
-                throw new UnusableSigningLogException(
+        Closeable lock = LockFile.take(
+                file.resolveSibling(file.getFileName() + ".lock"),
+                () -> new UnusableSigningLogException(
                         file,
                         "another node on this machine signs with the same key",
-                        "stop that node, or give this one its own validatorKey");
-            }
+                        "stop that node, or give this one its own validatorKey"));
+        try {
             return new SigningLogFile(file, lock);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
-        }
-    }
-
-    private static boolean acquire(FileChannel lock) throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
         }
     }
 

@@ -2,15 +2,13 @@
 package net.statemesh.machines.runner;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 
 /**
  * The runner's hold on its volumes.
@@ -32,9 +30,6 @@ final class Volumes {
     static final Duration MOUNT_LIMIT = Duration.ofSeconds(25);
 
     private final List<Path> folders;
-
-    /** Keeps the locks reachable, because the garbage collector closes unreachable channels. */
-    private final List<FileLock> locks = new ArrayList<>();
 
     Volumes(List<Path> folders) {
         this.folders = folders;
@@ -97,18 +92,11 @@ final class Volumes {
                 }
                 Thread.sleep(POLL_INTERVAL);
             }
-            lock(folder);
+            // A volume is fenced between nodes, but two pods on one node can both mount it. The lock is never released.
+            var _ = LockFile.take(
+                    folder.resolve("lock"),
+                    () -> new IOException("another virtual machine is using the disk " + folder.getFileName()));
         }
-    }
-
-    /** A volume is fenced between nodes, but two pods on one node can both mount it. */
-    private void lock(Path folder) throws IOException {
-        FileLock lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                .tryLock();
-        if (lock == null) {
-            throw new IOException("another virtual machine is using the disk " + folder.getFileName());
-        }
-        locks.add(lock);
     }
 
     private static boolean isStandingBy(Path folder) {

@@ -3,19 +3,17 @@ package net.statemesh.launcher.control;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 
-/** Lets one command or renewal at a time change a control machine. The kernel releases the lock when its process exits. */
+/** Lets one command or renewal at a time change a control machine. */
 public final class ControlLock {
     private ControlLock() {}
 
@@ -23,18 +21,13 @@ public final class ControlLock {
     public static Closeable take(ZoneFolder folder) throws IOException {
         Path file = folder.root().resolveSibling("control.lock");
         Files.createDirectories(file.resolveSibling(""));
-        FileChannel channel = FileChannel.open(
+        return LockFile.take(
                 file,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                () -> new StateMeshException(
+                        LauncherErrors.ZONE_BUSY,
+                        "another command or a certificate renewal is changing this control machine.",
+                        List.of("it holds " + file),
+                        List.of("wait until it has finished, then try again")),
                 PosixFilePermissions.asFileAttribute(AtomicFile.OWNER_ONLY));
-        if (channel.tryLock() == null) {
-            channel.close();
-            throw new StateMeshException(
-                    LauncherErrors.ZONE_BUSY,
-                    "another command or a certificate renewal is changing this control machine.",
-                    List.of("it holds " + file),
-                    List.of("wait until it has finished, then try again"));
-        }
-        return channel;
     }
 }

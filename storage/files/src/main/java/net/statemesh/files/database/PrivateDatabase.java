@@ -4,11 +4,9 @@ package net.statemesh.files.database;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +17,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.files.config.FilesErrors;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.LockFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.PostgresServer;
@@ -42,15 +41,13 @@ public final class PrivateDatabase {
     /** Starts the server and waits until it accepts connections. Closing {@code parts} stops it. */
     public static Database start(Path home, Parts parts, Runnable onExit) throws IOException, InterruptedException {
         Files.createDirectories(home);
-        FileChannel lock =
-                parts.keep(FileChannel.open(home.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
-        if (lock.tryLock() == null) {
-            throw new StateMeshException(
-                    FilesErrors.SERVICE,
-                    "Another metadata service is using " + home + ".",
-                    List.of(),
-                    List.of("run only one"));
-        }
+        parts.keep(LockFile.take(
+                home.resolve("lock"),
+                () -> new StateMeshException(
+                        FilesErrors.SERVICE,
+                        "Another metadata service is using " + home + ".",
+                        List.of(),
+                        List.of("run only one"))));
         PostgresServer server = new PostgresServer(home, FreePorts.one(), "files");
         server.initialize();
         // A kubelet makes a volume group-writable for fsGroup, and PostgreSQL refuses such a folder.

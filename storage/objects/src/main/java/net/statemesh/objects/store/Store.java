@@ -2,15 +2,13 @@
 package net.statemesh.objects.store;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.LockFile;
 import net.statemesh.machine.Parts;
 
 /** One data folder, which this process uses alone. */
@@ -33,10 +31,8 @@ public final class Store implements AutoCloseable {
     private Store(Parts parts, Path folder, InstantSource clock, Duration maxSpaceWait) throws IOException {
         this.parts = parts;
         AtomicFile.makeFolder(folder);
-        lock(
-                parts.keep(
-                        FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)),
-                folder);
+        parts.keep(LockFile.take(
+                folder.resolve("lock"), () -> new IOException("Another server is using the folder " + folder + ".")));
         Path file = folder.resolve("objects.db");
         if (!Files.exists(file)) {
             // It holds secret keys. SQLite gives its log the same mode.
@@ -63,16 +59,6 @@ public final class Store implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
-        }
-    }
-
-    private static void lock(FileChannel file, Path folder) throws IOException {
-        try {
-            if (file.tryLock() == null) {
-                throw new IOException("Another server is using the folder " + folder + ".");
-            }
-        } catch (OverlappingFileLockException e) {
-            throw new IOException("Another server in this process is using the folder " + folder + ".", e);
         }
     }
 
