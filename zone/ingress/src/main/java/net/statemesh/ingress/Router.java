@@ -117,7 +117,7 @@ public final class Router implements AutoCloseable {
         udpPorts = new UdpPorts(
                 List.copyOf(loops.values()),
                 natives.datagramType(),
-                ListenAddress.parse(config.httpsListen().getFirst()).getAddress(),
+                RouterConfig.address(config.httpsListen().getFirst()).getAddress(),
                 routes);
         listeners = new Listeners(group, natives.frontType());
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
@@ -188,7 +188,7 @@ public final class Router implements AutoCloseable {
                 environment.clock());
         Stream.of(config.httpsListen(), config.httpListen(), config.plainListen(), config.dnsListen())
                 .flatMap(List::stream)
-                .map(ListenAddress::parse)
+                .map(RouterConfig::address)
                 .forEach(Listeners::requireFree);
         store.restore();
         issued.restore();
@@ -200,7 +200,7 @@ public final class Router implements AutoCloseable {
         parts.keep(listeners::close);
         String adminListen = config.adminListen() == null ? "127.0.0.1:0" : config.adminListen();
         admin = AdminServer.start(
-                ListenAddress.parse(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
+                RouterConfig.address(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
         if (zone != null) {
             api = zone.client();
             syncWithZone(zone);
@@ -218,20 +218,20 @@ public final class Router implements AutoCloseable {
     }
 
     private void listen(RouterConfig config, SniContexts contexts, ConnectionLimits limits) {
-        config.http3Listen().forEach(address -> serveHttp3(ListenAddress.parse(address), contexts, limits));
+        config.http3Listen().forEach(address -> serveHttp3(RouterConfig.address(address), contexts, limits));
         for (String address : config.httpsListen()) {
             FrontInitializer https = FrontInitializer.https(
                     loops, limits.forAnotherListener(), contexts, slowWork, !http3Addresses.isEmpty());
-            httpsAddresses.add(listeners.open(ListenAddress.parse(address), https));
+            httpsAddresses.add(listeners.open(RouterConfig.address(address), https));
         }
         for (String address : config.httpListen()) {
             FrontInitializer http =
                     FrontInitializer.redirecting(loops, limits.forAnotherListener(), issued::thumbprint);
-            httpAddresses.add(listeners.open(ListenAddress.parse(address), http));
+            httpAddresses.add(listeners.open(RouterConfig.address(address), http));
         }
         for (String address : config.plainListen()) {
             FrontInitializer plain = FrontInitializer.plain(loops, limits.forAnotherListener());
-            plainAddresses.add(listeners.open(ListenAddress.parse(address), plain));
+            plainAddresses.add(listeners.open(RouterConfig.address(address), plain));
         }
     }
 
@@ -257,7 +257,7 @@ public final class Router implements AutoCloseable {
         }
         for (String address : config.dnsListen()) {
             InetSocketAddress bound = listeners.open(
-                    ListenAddress.parse(address),
+                    RouterConfig.address(address),
                     FrontInitializer.of(loops, limits.forAnotherListener(), server::overTcp));
             dnsAddresses.add(listeners.open(
                     bound,

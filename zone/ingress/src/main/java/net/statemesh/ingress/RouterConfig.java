@@ -10,10 +10,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +68,8 @@ public record RouterConfig(
         plainListen = plainListen == null ? List.of() : List.copyOf(plainListen);
         dnsListen = dnsListen == null ? List.of() : List.copyOf(dnsListen);
         http3Listen = http3Listen == null ? List.of() : List.copyOf(http3Listen);
-        http3Listen.forEach(ListenAddress::parse);
-        dnsListen.forEach(ListenAddress::parse);
+        http3Listen.forEach(RouterConfig::address);
+        dnsListen.forEach(RouterConfig::address);
         limits = limits == null ? Limits.DEFAULTS : limits;
         if (httpsListen.isEmpty()) {
             throw wrong(
@@ -76,12 +78,12 @@ public record RouterConfig(
         if (loops < 0) {
             throw wrong("loops is %d; the accepted value is a positive number, or 0 for the default".formatted(loops));
         }
-        httpsListen.forEach(ListenAddress::parse);
-        httpListen.forEach(ListenAddress::parse);
-        plainListen.forEach(ListenAddress::parse);
+        httpsListen.forEach(RouterConfig::address);
+        httpListen.forEach(RouterConfig::address);
+        plainListen.forEach(RouterConfig::address);
         if (adminListen != null
                 && kubeconfig != null
-                && !ListenAddress.parse(adminListen).getAddress().isLoopbackAddress()) {
+                && !address(adminListen).getAddress().isLoopbackAddress()) {
             throw wrong("adminListen is '%s'; the accepted value is a loopback address such as 127.0.0.1:0"
                     .formatted(adminListen));
         }
@@ -179,6 +181,13 @@ public record RouterConfig(
             throw wrong(field + " is missing; the accepted value is a path");
         }
         return value;
+    }
+
+    static InetSocketAddress address(String text) {
+        return ListenAddress.parseLiteral(text)
+                .orElseThrow(() -> wrong(
+                        "'%s' is not a listen address; use a literal address and a port, for example 0.0.0.0:8443 or [::]:8443"
+                                .formatted(text)));
     }
 
     private static StateMeshException wrong(String sentence) {
