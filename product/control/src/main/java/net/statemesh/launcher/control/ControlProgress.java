@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.person.StepReporter;
 
 /**
  * Reports the steps of an operation on a control machine, and waits for them.
@@ -20,14 +21,9 @@ import net.statemesh.launcher.LauncherErrors;
  * @param timeout applies to each step
  */
 public record ControlProgress(Consumer<String> waiting, Consumer<String> finished, Duration timeout) {
+    private static final int NAME_WIDTH = 24;
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
-
-    /** Returns what is still missing, or empty when the step is complete. */
-    @FunctionalInterface
-    interface Condition {
-        Optional<String> missing() throws IOException;
-    }
 
     /** A step that can be repeated. */
     @FunctionalInterface
@@ -36,37 +32,31 @@ public record ControlProgress(Consumer<String> waiting, Consumer<String> finishe
     }
 
     public void doing(String step, String text) {
-        waiting.accept("%-24s %s".formatted(step, text));
+        reporter().doing(step, text);
     }
 
     public void done(String step, String text) {
-        finished.accept("%-24s %s".formatted(step, text));
+        reporter().done(step, text);
     }
 
     /** @param service the service whose log explains a timeout */
-    void await(String service, Condition condition) throws IOException {
-        long startNanos = System.nanoTime();
-        Duration nextReport = REPORT_INTERVAL.dividedBy(2);
-        for (Optional<String> missing = condition.missing(); missing.isPresent(); missing = condition.missing()) {
-            Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-            if (elapsed.compareTo(timeout) >= 0) {
+    void await(String service, StepReporter.Condition<IOException> condition) throws IOException {
+        try {
+            reporter().await(service, timeout, condition).ifPresent(missing -> {
                 throw new StateMeshException(
                         ClusterErrors.NOT_READY,
                         service + " is not ready after " + timeout.toSeconds() + " s.",
-                        List.of(missing.get()),
+                        List.of(missing),
                         List.of("statemesh host logs " + service, "run the same command again to resume"));
-            }
-            if (elapsed.compareTo(nextReport) >= 0) {
-                doing(service, missing.get());
-                nextReport = elapsed.plus(REPORT_INTERVAL);
-            }
-            try {
-                Thread.sleep(POLL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while waiting for " + service, e);
-            }
+            });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for " + service, e);
         }
+    }
+
+    private StepReporter reporter() {
+        return new StepReporter(waiting, finished, NAME_WIDTH, POLL, REPORT_INTERVAL);
     }
 
     /** Repeats a step while etcd or the API server fails temporarily, as they do during a start or a change of membership. */

@@ -4,8 +4,9 @@ package net.statemesh.launcher.up;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import net.statemesh.cli.output.Console;
+import net.statemesh.launcher.person.StepReporter;
 
-/** One line per thing that became true, with the time it took. */
+/** Reports the steps of {@code up}, each with its duration. */
 public final class Progress {
     private static final long WORTH_SAYING_MILLIS = 100;
 
@@ -23,17 +24,16 @@ public final class Progress {
         console.progress(text);
     }
 
-    /** Something that takes long is going on now. */
     public void doing(String name, String text) {
-        console.progress("  … %-10s %s".formatted(name, text));
+        StepReporter.on(console).doing(name, text);
     }
 
-    /** Something is true from now on; the time since the last one is shown. */
     public void done(String name, String text) {
         long now = nanoTime.getAsLong();
         double tookMillis = (now - stepStartNanos) / 1e6;
         stepStartNanos = now;
         String time = tookMillis < WORTH_SAYING_MILLIS ? "" : String.format(Locale.ROOT, "%.1f s", tookMillis / 1000);
-        console.done("%-10s %-68s %s".formatted(name, text, console.dim(time)).stripTrailing());
+        StepReporter.on(console)
+                .done(name, "%-68s %s".formatted(text, console.dim(time)).stripTrailing());
     }
 }

@@ -9,26 +9,27 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
+import net.statemesh.launcher.person.StepReporter;
 
-/** Tells the operator what became true, and what is waited for. */
+/** Reports the steps of joining and leaving a zone. */
 public final class Steps {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-
     private final Console console;
+    private final StepReporter reporter;
     private final Duration patience;
 
     /** @param patience for each step */
     public Steps(Console console, Duration patience) {
         this.console = console;
+        this.reporter = StepReporter.on(console);
         this.patience = patience;
     }
 
     void done(String step, String text) {
-        console.done(line(step, text));
+        reporter.done(step, text);
     }
 
     void doing(String step, String text) {
-        console.progress("  … " + line(step, text));
+        reporter.doing(step, text);
     }
 
     /** The timeout of a step that is not worth more than {@code limit}. */
@@ -37,27 +38,18 @@ public final class Steps {
     }
 
     void warn(String step, String text) {
-        console.progress("  ! " + line(step, text));
+        console.progress("  ! " + reporter.line(step, text));
     }
 
-    /** Asks until nothing is in the way, and says each new obstacle once; {@code advice} is for when the time is over. */
+    /** Waits until there is no obstacle. After the timeout, it fails with {@code advice}. */
     void await(String step, Supplier<Optional<String>> obstacle, String... advice) throws InterruptedException {
-        long startNanos = System.nanoTime();
-        String said = "";
-        for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
-            if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(patience) >= 0) {
-                throw new StateMeshException(
-                        JoinErrors.NOT_IN_TIME,
-                        step + ", after " + Ages.of(patience) + ": " + found.get() + ".",
-                        List.of("run the same command again to resume"),
-                        List.of(advice));
-            }
-            if (!found.get().equals(said)) {
-                said = found.get();
-                doing(step, said);
-            }
-            Thread.sleep(PAUSE);
-        }
+        reporter.await(step, patience, obstacle::get).ifPresent(found -> {
+            throw new StateMeshException(
+                    JoinErrors.NOT_IN_TIME,
+                    step + ", after " + Ages.of(patience) + ": " + found + ".",
+                    List.of("run the same command again to resume"),
+                    List.of(advice));
+        });
     }
 
     interface Step {
@@ -76,9 +68,5 @@ public final class Steps {
             }
             warn(name, "not done: " + e.sentence());
         }
-    }
-
-    private static String line(String step, String text) {
-        return "%-10s %s".formatted(step, text);
     }
 }
