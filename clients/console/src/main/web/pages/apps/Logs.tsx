@@ -11,7 +11,7 @@ import { Notice, ProblemView } from "../../ui/feedback";
 import { Select } from "../../ui/fields";
 import { BATCH_MILLIS, useWatch } from "../../ui/hooks";
 import { LogView } from "./LogView";
-import type { TabProps } from "./Overview";
+import type { TabProps } from "./tab";
 
 /** Each container takes one of the requests that the server allows a user at a time. */
 const MAX_FOLLOWED = 16;

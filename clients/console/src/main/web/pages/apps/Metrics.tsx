@@ -7,7 +7,7 @@ import { Chart } from "../../ui/Chart";
 import { Loaded } from "../../ui/feedback";
 import { Select } from "../../ui/fields";
 import { usePoll } from "../../ui/hooks";
-import type { TabProps } from "./Overview";
+import type { TabProps } from "./tab";
 
 type Series = "cpuCores" | "memoryBytes" | "requestsPerSecond" | "errorsPerSecond";
 type Samples = { from: number; to: number; stepSeconds: number } & Partial<Record<Series, Point[]>>;

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import { startDeploy } from "../../api/deploys";
 import { kubePath, withName } from "../../api/kube";
-import type { Application, Failure, History } from "../../api/resources";
+import type { Failure, History } from "../../api/resources";
 import { consoleText } from "../../core/advice";
 import { unescaped } from "../../core/changes";
 import { bytes, cores, quantity, shortDigests, words } from "../../core/format";
 import { Problem } from "../../core/problem";
 import { sourceOf } from "../../core/sources";
-import type { Scope } from "../../shell/scope";
 import { FormButton } from "../../ui/actions";
 import { Loaded, Notice, ProblemView } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
@@ -17,13 +16,9 @@ import { Copyable, Name, Status, Time, WebLink } from "../../ui/values";
 import { replicasOf } from "./Applications";
 import { LastDeploy } from "./DeployLog";
 import { RecentMetrics } from "./Metrics";
+import type { TabProps } from "./tab";
 
 const EVENT_ROWS = 10;
-
-export interface TabProps {
-  scope: Scope;
-  application: Application;
-}
 
 function failureOf({ release, message, logLines = [], rolledBackTo }: Failure): Problem {
   const outcome = rolledBackTo ? `failed, and was rolled back to release ${rolledBackTo}` : "failed";

@@ -12,7 +12,7 @@ import { Loaded } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
 import { Table } from "../../ui/Table";
 import { Name, Status, Time } from "../../ui/values";
-import type { TabProps } from "./Overview";
+import type { TabProps } from "./tab";
 
 const MAX_LISTED_CHANGES = 5;
 

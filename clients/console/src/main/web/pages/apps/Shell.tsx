@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Terminal } from "../../terminal/Terminal";
 import { Empty } from "../../ui/feedback";
 import { Select } from "../../ui/fields";
-import type { TabProps } from "./Overview";
+import type { TabProps } from "./tab";
 
 const SHELL = ["sh", "-c", "export TERM=xterm-256color; command -v bash >/dev/null && exec bash || exec sh"];
 

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.util.Optional;
-import net.statemesh.api.node.NodeLife;
 
 /** Reads the conditions of nodes and pods, tolerating a missing status. */
 public final class StatusConditions {
@@ -33,7 +32,7 @@ public final class StatusConditions {
     }
 
     public static boolean isDead(Node node) {
-        return NodeLife.of(node) == NodeLife.DEAD;
+        return has(of(node, ConditionTypes.ALIVE).map(NodeCondition::getStatus), Condition.FALSE);
     }
 
     /**
