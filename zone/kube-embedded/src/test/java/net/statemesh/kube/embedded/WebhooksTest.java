@@ -313,6 +313,21 @@ class WebhooksTest {
         }
     }
 
+    /** Nodes enforce network policies from these slices, so a stale one would lend a pod's labels to another pod. */
+    @Test
+    void onlyTheEndpointSlicesOfTheMasterBypassWebhooks() {
+        zone.user("master", "statemesh:master", "statemesh:masters", "system:masters");
+        hook("validating", "v", ALL, "", _ -> DENY);
+        String slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
+        String slice = "{\"metadata\":{\"name\":\"pods-1\"},\"addressType\":\"IPv4\"}";
+
+        assertThat(zone.post(slices, slice).code()).isEqualTo(403);
+        assertThat(zone.as("master", "POST", slices, slice).code()).isEqualTo(201);
+        assertThat(zone.as("master", "POST", MAPS, "{\"metadata\":{\"name\":\"of-master\"}}")
+                        .code())
+                .isEqualTo(403);
+    }
+
     private static void hook(String kind, String name, String rule, String more, Function<JsonNode, String> response) {
         HOOKS.put("/" + name, response);
         Answer created = zone.create(

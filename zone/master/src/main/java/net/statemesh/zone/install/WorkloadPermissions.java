@@ -36,15 +36,10 @@ final class WorkloadPermissions {
         };
     }
 
-    /**
-     * On a dedicated cluster, the master also publishes pod groups and resource metrics, which the embedded API server
-     * does itself.
-     */
+    /** On a dedicated cluster, the master also publishes resource metrics, which the embedded API server does itself. */
     static List<PolicyRule> onDedicatedCluster(String role) {
         List<PolicyRule> rules = new ArrayList<>(of(role));
         if (role.equals(Roles.MASTER)) {
-            rules.add(Roles.rule(
-                    "discovery.k8s.io", "endpointslices", "get", "list", "watch", "create", "update", "delete"));
             rules.add(Roles.rule("", "nodes/stats", "get"));
             // OwnerReferencesPermissionEnforcement requires these for blockOwnerDeletion.
             rules.add(Roles.rule(
@@ -81,6 +76,7 @@ final class WorkloadPermissions {
                 Roles.rule(ApiGroup.GROUP, "applications/scale", "update"),
                 Roles.rule("", "persistentvolumeclaims", "list", "watch", "patch"),
                 Roles.rule("", "pods/eviction", "create"),
+                Roles.rule("discovery.k8s.io", "endpointslices", "get", "list", "watch", "create", "update", "delete"),
                 Roles.rule(BATCH, "jobs", "get", "list", "watch", "create", "delete"),
                 Roles.rule(BATCH, List.of("cronjobs"), Roles.FOLLOW),
                 Roles.rule(BATCH, List.of("jobs/status", "cronjobs/status"), PATCH),

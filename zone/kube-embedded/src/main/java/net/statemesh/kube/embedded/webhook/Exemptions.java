@@ -6,7 +6,8 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 
 /**
  * The requests that bypass admission webhooks, so that a broken webhook blocks neither the zone nor its own removal.
- * Webhook configurations, requests from nodes, node status and node Leases are always exempt.
+ * Webhook configurations, requests from nodes, node status, node Leases and the master's EndpointSlices are always
+ * exempt.
  *
  * @param users users whose requests are exempt
  * @param namespaces namespaces whose objects are exempt
@@ -14,6 +15,8 @@ import net.statemesh.kube.embedded.request.ResourceCall;
 public record Exemptions(List<String> users, List<String> namespaces) {
 
     public static final Exemptions NONE = new Exemptions(List.of(), List.of());
+
+    private static final String MASTERS_GROUP = "statemesh:masters";
 
     public Exemptions {
         users = List.copyOf(users);
@@ -27,6 +30,8 @@ public record Exemptions(List<String> users, List<String> namespaces) {
                         && call.path().subresource().equals("status"))
                 || (call.namespace().equals("kube-node-lease")
                         && call.type().plural().equals("leases"))
+                || (call.type().id().equals("endpointslices.discovery.k8s.io")
+                        && call.user().inGroup(MASTERS_GROUP))
                 || users.contains(call.user().name())
                 || namespaces.contains(call.namespace());
     }
