@@ -130,10 +130,6 @@ final class Dag {
         return seq[event] == 1 ? NONE : parents.get(parentsEnd[event - 1]);
     }
 
-    boolean isRoot(int event) {
-        return frame[event] != frame[selfParent(event)];
-    }
-
     int parentsStart(int event) {
         return parentsEnd[event - 1];
     }

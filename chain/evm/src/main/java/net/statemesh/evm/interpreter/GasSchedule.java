@@ -48,8 +48,6 @@ public final class GasSchedule {
     static final long COPY_WORD = 3;
     static final long KECCAK_WORD = 6;
     static final long EXPONENT_BYTE = 50;
-    static final long LOG = 375;
-    static final long LOG_TOPIC = 375;
     static final long LOG_BYTE = 8;
 
     /** EIP-170. */

@@ -106,10 +106,6 @@ final class CoreThread implements AutoCloseable {
         return failure;
     }
 
-    int waiting() {
-        return waiting.size();
-    }
-
     @Override
     public void close() {
         isClosed = true;

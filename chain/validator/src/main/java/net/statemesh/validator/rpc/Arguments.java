@@ -17,10 +17,6 @@ final class Arguments {
         this.list = list;
     }
 
-    int count() {
-        return list.size();
-    }
-
     boolean has(int index) {
         return list.hasNonNull(index);
     }

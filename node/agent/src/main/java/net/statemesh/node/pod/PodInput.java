@@ -62,10 +62,6 @@ record PodInput(
                 && view.containers().stream().allMatch(c -> c.finishedAt().isBefore(end));
     }
 
-    String uid() {
-        return pod.getMetadata().getUid();
-    }
-
     List<Container> initContainers() {
         return pod.getSpec().getInitContainers();
     }

@@ -74,10 +74,6 @@ final class Fencing {
         lastGrantMillis.remove(node);
     }
 
-    boolean isPending(int node) {
-        return pending.containsKey(node);
-    }
-
     void confirmed(int watcher, long version, long nowMillis) {
         for (Pending each : pending.values()) {
             Long stopsWith = each.stopsWith.get(watcher);

@@ -462,10 +462,6 @@ final class Exchange {
         }
     }
 
-    boolean isActive() {
-        return active;
-    }
-
     boolean isRequestComplete() {
         return requestComplete;
     }

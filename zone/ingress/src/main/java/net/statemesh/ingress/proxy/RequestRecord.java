@@ -66,10 +66,6 @@ final class RequestRecord {
         return endpoint;
     }
 
-    int status() {
-        return status;
-    }
-
     void responseBytes(int count, RouterLoop loop) {
         responseBytes += count;
         loop.delivered(path, endpoint, count);

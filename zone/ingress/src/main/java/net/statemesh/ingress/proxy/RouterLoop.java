@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.net.InetAddress;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,10 +189,6 @@ public final class RouterLoop {
 
     public LoopMetrics metricsCopy() {
         return metrics.copy();
-    }
-
-    List<BackPool> poolsCopy() {
-        return new ArrayList<>(pools.values());
     }
 
     public EventLoop eventLoop() {

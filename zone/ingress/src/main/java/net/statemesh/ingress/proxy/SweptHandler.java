@@ -43,10 +43,6 @@ abstract class SweptHandler extends ChannelInboundHandlerAdapter {
         return Objects.requireNonNull(context, "in a pipeline");
     }
 
-    final void write(Object message) {
-        context().write(message);
-    }
-
     /** Writes without allocating a promise, on channels that allow it. */
     final void writeLean(Object message) {
         context().write(message, context().voidPromise());

@@ -23,10 +23,6 @@ record Demands(
         List<Toleration> tolerations,
         List<String> unknown,
         boolean userNamespace) {
-    static Demands of(String project, Profile profile) {
-        return new Demands(project, profile, Map.of(), List.of(), List.of(), List.of(), false);
-    }
-
     Demands ofNoProject() {
         return new Demands("", profile, nodeSelector, terms, tolerations, unknown, userNamespace);
     }
