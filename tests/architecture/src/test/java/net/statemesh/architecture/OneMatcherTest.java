@@ -38,6 +38,12 @@ class OneMatcherTest {
         assertThat(sourcesWith("(class|record) ListenAddress\\b")).hasSize(1);
     }
 
+    /** Nodes read the slices in {@code ZonePods}. */
+    @Test
+    void podGroupsAreWrittenOnlyByTheMaster() throws IOException {
+        assertThat(sourcesWith("= \"pod-groups\";")).containsExactlyInAnyOrder("PodGroupSlices", "ZonePods");
+    }
+
     /** Reads the product's sources, because class files do not show string literals to ArchUnit. */
     private static List<String> sourcesWith(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);

@@ -144,7 +144,7 @@ final class Controllers implements AutoCloseable {
                 config.identity(),
                 clock));
         parts.keep(new ServiceController(guarded, cache));
-        if (cache.isDedicatedCluster()) {
+        if (runsWorkloads) {
             parts.keep(new PodGroupController(guarded, cache.pods()));
         }
         IngressController ingresses =

@@ -72,7 +72,7 @@ public final class TestZone implements PlayedZone, AutoCloseable {
         this.kubelet = new FakeKubelet(client("admin"));
     }
 
-    static TestZone start(Path folder) {
+    public static TestZone start(Path folder) {
         TestZone zone = new TestZone(folder);
         zone.startMaster();
         return zone;

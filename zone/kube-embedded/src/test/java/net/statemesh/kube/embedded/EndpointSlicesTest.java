@@ -88,59 +88,14 @@ class EndpointSlicesTest {
         assertThat(endpoints("manual")).containsExactly("192.0.2.9 ready");
     }
 
-    /** Nodes that enforce policies may not read pods. */
-    @Test
-    void podsWithTheSameLabelsShareASliceThatCarriesThem() {
-        pod("alike-a", "alike", 8080, "10.64.5.2", true);
-        pod("alike-b", "alike", 8080, "10.64.5.3", false);
-        pod("alike-c", "alike", 9090, "10.64.5.4", true);
-        String alike = "?labelSelector=endpointslice.kubernetes.io/managed-by=pod-groups,app=alike";
-        await().untilAsserted(() -> assertThat(addresses(alike))
-                .containsExactlyInAnyOrder(List.of("10.64.5.2", "10.64.5.3"), List.of("10.64.5.4")));
-        zone.patch(PODS + "/alike-b", MERGE, "{\"metadata\":{\"labels\":{\"app\":\"other\"}}}");
-        zone.delete(PODS + "/alike-c", "{\"gracePeriodSeconds\":0}");
-        await().untilAsserted(() -> assertThat(addresses(alike)).containsExactly(List.of("10.64.5.2")));
-        zone.restart();
-        assertThat(addresses(alike)).containsExactly(List.of("10.64.5.2"));
-    }
-
-    /** Nodes would take the next pod for the finished one, and let it into what that one could reach. */
-    @Test
-    void aFinishedPodLeavesItsAddressToTheNext() {
-        pod("job", "finished", 8080, "10.64.7.2", true);
-        zone.patch(PODS + "/job/status", MERGE, "{\"status\":{\"phase\":\"Succeeded\"}}");
-        pod("next", "next", 8080, "10.64.7.2", true);
-        await().untilAsserted(
-                        () -> assertThat(addresses("?labelSelector=app=next")).containsExactly(List.of("10.64.7.2")));
-        assertThat(addresses("?labelSelector=app=finished")).isEmpty();
-    }
-
-    /** Without them names lead nowhere, and walls let nobody in. */
     @Test
     void slicesThatSomebodyDeletesComeBack() {
         service("kept", "http");
         pod("kept-a", "kept", 8080, "10.64.6.2", true);
         awaitEndpoints("kept", "10.64.6.2 ready");
-        String all = "?labelSelector=app=kept";
-        await().untilAsserted(() -> assertThat(addresses(all)).containsExactly(List.of("10.64.6.2")));
         zone.delete(
                 SLICES + "/" + slices("kept").getFirst().at("/metadata/name").asText());
-        zone.delete(SLICES + "/"
-                + zone.get(SLICES + all).body().at("/items/0/metadata/name").asText());
         awaitEndpoints("kept", "10.64.6.2 ready");
-        await().untilAsserted(() -> assertThat(addresses(all)).containsExactly(List.of("10.64.6.2")));
-    }
-
-    private static List<List<String>> addresses(String selection) {
-        return zone.get(SLICES + selection)
-                .body()
-                .path("items")
-                .valueStream()
-                .map(slice -> slice.path("endpoints")
-                        .valueStream()
-                        .map(endpoint -> endpoint.at("/addresses/0").asText())
-                        .toList())
-                .toList();
     }
 
     private static void service(String name, String targetPort) {

@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the labels and addresses of all pods with an address of their own as EndpointSlices
- * ({@link PodGroupSlices}), which nodes need for network policies. It runs only in a dedicated cluster; the embedded
- * API server maintains its own.
+ * ({@link PodGroupSlices}), which nodes need for network policies. It does not run on an existing cluster, whose own
+ * network plugin enforces them.
  */
 public final class PodGroupController implements AutoCloseable {
     private static final String BY_GROUP = "pod-group";

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,35 +16,34 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PodGroupsTest {
-    /** The slices go to a second API server, because the one that has the pods publishes groups itself. */
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
     @Test
-    void slicesFollowPodsAndLeftoversAreRemoved(@TempDir Path first, @TempDir Path second) {
-        try (TestZone source = TestZone.withoutMaster(first);
-                TestZone target = TestZone.withoutMaster(second);
-                SharedIndexInformer<Pod> pods =
-                        source.admin().pods().inAnyNamespace().inform();
-                PodGroupController _ = new PodGroupController(target.admin(), pods)) {
-            target.admin()
-                    .resource(PodGroupSlices.of("default", List.of(pod(9, "gone")))
-                            .getFirst())
-                    .create();
+    void slicesFollowPodsAndLeftoversAreRemoved(@TempDir Path folder) {
+        try (TestZone zone = TestZone.start(folder)) {
+            // The embedded API server of release 5662684c named its slices like this.
+            EndpointSlice leftover =
+                    PodGroupSlices.of("default", List.of(pod(9, "gone"))).getFirst();
+            leftover.getMetadata().setName("pods-0123456789abcdef");
+            zone.admin().resource(leftover).create();
             for (Pod pod : List.of(pod(2, "web"), pod(3, "web"))) {
-                source.admin().resource(pod).create();
-                source.admin().resource(pod).updateStatus();
+                zone.admin().resource(pod).create();
+                String status = "{\"status\":{\"podIP\":\"" + pod.getStatus().getPodIP() + "\"}}";
+                zone.admin().resource(pod).subresource("status").patch(MERGE, status);
             }
-            awaitGroups(target, "web [10.32.32.2, 10.32.32.3]");
+            awaitGroups(zone, "web [10.32.32.2, 10.32.32.3]");
 
-            source.admin()
-                    .resource(pod(3, "web"))
-                    .edit(pod -> pod.edit()
-                            .editMetadata()
-                            .addToLabels("app", "db")
-                            .endMetadata()
-                            .build());
-            awaitGroups(target, "web [10.32.32.2]", "db [10.32.32.3]");
+            zone.admin().resource(pod(3, "web")).patch(MERGE, "{\"metadata\":{\"labels\":{\"app\":\"db\"}}}");
+            awaitGroups(zone, "web [10.32.32.2]", "db [10.32.32.3]");
 
-            source.admin().resource(pod(2, "web")).withGracePeriod(0).delete();
-            awaitGroups(target, "db [10.32.32.3]");
+            zone.admin().resource(pod(2, "web")).withGracePeriod(0).delete();
+            awaitGroups(zone, "db [10.32.32.3]");
+
+            zone.admin()
+                    .resource(
+                            PodGroupSlices.of("default", List.of(pod(3, "db"))).getFirst())
+                    .delete();
+            awaitGroups(zone, "db [10.32.32.3]");
         }
     }
 

@@ -22,14 +22,13 @@ import net.statemesh.kube.embedded.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains the EndpointSlices of Services with a selector, and those of {@link PodGroups}, on one worker thread. */
+/** Maintains the EndpointSlices of Services with a selector, on one worker thread. */
 public final class EndpointController implements ChangeListener, AutoCloseable {
     private static final String SERVICES = "services";
     private static final String PODS = "pods";
     private static final Logger LOG = LoggerFactory.getLogger(EndpointController.class);
 
     private final SliceWriter writer;
-    private final PodGroups groups;
     private final DirtySet<ObjectKey> dirty = new DirtySet<>();
     /** The Services that selected each pod, which need an update when its labels change. Only the worker uses it. */
     private final Map<ObjectKey, Set<ObjectKey>> servicesOfPods = new HashMap<>();
@@ -38,7 +37,6 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
 
     public EndpointController(ObjectWriter writer, ResourceType slices, InstantSource clock) {
         this.writer = new SliceWriter(writer, slices, clock);
-        this.groups = new PodGroups(this.writer);
     }
 
     public void start() {
@@ -73,10 +71,9 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
             // Recreate the slice if a client deleted it.
             String service =
                     Meta.labels(object.head()).path(Slices.SERVICE_NAME).asText();
-            dirty.add(
-                    service.isEmpty()
-                            ? object.key()
-                            : new ObjectKey(SERVICES, object.key().namespace(), service));
+            if (!service.isEmpty()) {
+                dirty.add(new ObjectKey(SERVICES, object.key().namespace(), service));
+            }
         }
     }
 
@@ -90,7 +87,6 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
 
     private void run() {
         try {
-            groups.start().forEach(dirty::add);
             while (true) {
                 examine(dirty.take());
             }
@@ -103,8 +99,6 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
         try {
             if (key.resource().equals(PODS)) {
                 podChanged(key);
-            } else if (key.resource().equals(writer.resource())) {
-                groups.write(key);
             } else {
                 serviceChanged(key);
             }
@@ -118,7 +112,6 @@ public final class EndpointController implements ChangeListener, AutoCloseable {
 
     /** Only queues the affected slices, so that each write is retried by itself. */
     private void podChanged(ObjectKey key) {
-        groups.podChanged(key).forEach(dirty::add);
         StoredObject pod = writer.store().get(key);
         Set<ObjectKey> affected = new LinkedHashSet<>(servicesOfPods.getOrDefault(key, Set.of()));
         if (pod == null) {

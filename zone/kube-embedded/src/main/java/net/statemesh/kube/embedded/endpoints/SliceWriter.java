@@ -40,12 +40,6 @@ final class SliceWriter {
         return type.key(namespace, name);
     }
 
-    List<StoredObject> ofManager(String manager) {
-        return store().list(type.id(), "").objects().stream()
-                .filter(slice -> isOf(manager, slice))
-                .toList();
-    }
-
     /** Creates or updates a slice. It fills in the name and UID, modifying {@code slice}. */
     void write(ObjectKey key, ObjectNode slice, String manager) {
         StoredObject present = store().get(key);

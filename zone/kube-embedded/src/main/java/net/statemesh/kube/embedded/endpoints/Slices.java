@@ -82,7 +82,7 @@ final class Slices {
     }
 
     /** Returns whether the pod has an IP address and has not terminated. */
-    static boolean isReachable(JsonNode pod) {
+    private static boolean isReachable(JsonNode pod) {
         String phase = Json.text(pod, "status", "phase");
         return !phase.equals("Succeeded")
                 && !phase.equals("Failed")

@@ -98,7 +98,12 @@ class ObjectStoreTest {
     @Test
     void endpointControllerRepeatsARefusedWrite() throws Exception {
         ObjectNode pod = Json.object();
+        pod.putObject("metadata").putObject("labels").put("app", "web");
         pod.putObject("status").put("podIP", "10.64.1.2");
+        ObjectNode service = Json.object();
+        service.putObject("spec").putObject("selector").put("app", "web");
+        done(store.submit(Write.create(new ObjectKey("services", "a", "s"), service))
+                .get());
         done(store.submit(Write.create(new ObjectKey("pods", "a", "p"), pod)).get());
         ResourceType slices = new ResourceRegistry().builtin("discovery.k8s.io", "endpointslices");
         disk.refuses = true;
