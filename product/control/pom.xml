@@ -23,11 +23,27 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>daemon</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>errors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>evm</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>

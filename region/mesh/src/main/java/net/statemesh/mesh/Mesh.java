@@ -79,6 +79,9 @@ public final class Mesh implements AutoCloseable {
         try {
             mesh.run(folder, source);
             return mesh;
+        } catch (RuntimeException e) {
+            mesh.close();
+            throw e;
         } catch (IOException e) {
             mesh.close();
             throw new StateMeshException(
@@ -111,12 +114,13 @@ public final class Mesh implements AutoCloseable {
         parts.keep(Daemon.start(
                 "mesh-checkpoint", Set.of(IOException.class), new Checkpoint(folder, store, candidates)::awaitAndSave));
         Optional<Publisher> publisher = source.map(grants -> parts.keep(new Publisher(config, store, grants)));
-        parts.keep(Daemon.start("mesh-reconciler", Set.of(), () -> {
+        Daemon reconciling = Daemon.start("mesh-reconciler", Set.of(), () -> {
             subscriptions.update();
             reconciler.awaitAndReconcile();
             publisher.ifPresent(running -> running.observe(reconciler.applied().sources()));
             return RECONCILE_PAUSE;
-        }));
+        });
+        parts.keep(reconciling::closeAndWait);
         parts.keep(Daemon.start("mesh-key-age", Set.of(IOException.class), this::rotateOldKey));
         parts.keep(new ControlSocket(folder, request -> handle(request, publisher)));
         LOG.info(

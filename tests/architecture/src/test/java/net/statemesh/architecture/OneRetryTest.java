@@ -48,10 +48,6 @@ class OneRetryTest {
             "storage/StorageService",
             "zone/autoscale/AutoscaleController");
 
-    /** These still have their own loop. */
-    private static final Set<String> UNCONVERTED = Set.of(
-            "join/client/EnrollmentClient", "launcher/program/BillingStartup", "launcher/program/DevBridgeProcess");
-
     @Test
     void attemptsAreCountedByRetry() throws IOException {
         assertThat(sourcesWith("for \\(int (attempts?|failures) = \\d; ;", OWN_ATTEMPTS))
@@ -94,7 +90,7 @@ class OneRetryTest {
             }
         }
         found.removeAll(exceptions);
-        found.removeAll(UNCONVERTED);
+
         return found;
     }
 }

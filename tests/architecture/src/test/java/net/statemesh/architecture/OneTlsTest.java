@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 /** TLS contexts and the definitions of FUSE have one implementation, in the module {@code machine}. */
 class OneTlsTest {
     private static final Set<String> CONTEXT_BUILDERS = Set.of(
-            // It pins the CA of an invitation.
-            "net.statemesh.join.client.EnrollmentClient",
+
             // The load generator shares no code with the product that it measures.
             "net.statemesh.load.SteadyRequests");
 

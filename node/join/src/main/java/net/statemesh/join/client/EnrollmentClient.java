@@ -9,7 +9,6 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketException;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
@@ -19,19 +18,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManager;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.Retry;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.identity.Trust;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.SignedRequest;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.HttpCall;
+import net.statemesh.machine.Tls;
 
 /** Calls the enrollment service on the first control machine that is available. It trusts only the zone's CA. */
 public final class EnrollmentClient {
@@ -125,15 +123,8 @@ public final class EnrollmentClient {
      * The next handshake finds the cryptography loaded, and every operation can be repeated.
      */
     private String postUntilAnswered(URI url, String request) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return post(url, request);
-            } catch (IOException e) {
-                if (attempt == MAX_ATTEMPTS || !wasClosedByServer(e)) {
-                    throw e;
-                }
-            }
-        }
+        return new Retry(MAX_ATTEMPTS, e -> e instanceof IOException failure && wasClosedByServer(failure))
+                .call(() -> post(url, request));
     }
 
     /** The subclasses of SocketException report that no connection was established. */
@@ -146,7 +137,9 @@ public final class EnrollmentClient {
 
     private String post(URI url, String request) throws IOException {
         try (HttpCall call = new HttpCall(url, Proxy.NO_PROXY, CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)) {
-            call.tls(tls().getSocketFactory()).withoutRedirects().postJson(request.getBytes(UTF_8));
+            call.tls(Tls.context("TLSv1.3", null, Tls.trust(List.of(authority))).getSocketFactory())
+                    .withoutRedirects()
+                    .postJson(request.getBytes(UTF_8));
             String response = call.text(EnrollmentJson.MAX_MESSAGE_BYTES);
             if (call.status() == HttpURLConnection.HTTP_OK) {
                 return response;
@@ -156,16 +149,6 @@ public final class EnrollmentClient {
                 throw new IOException(failure.message());
             }
             throw new StateMeshException(failure.error(), failure.message(), List.of(), failure.next());
-        }
-    }
-
-    private SSLContext tls() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(null, new TrustManager[] {Trust.in(List.of(authority))}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has TLS 1.3", e);
         }
     }
 

@@ -2,9 +2,9 @@
 package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.Retry;
 import net.statemesh.postgres.PostgresErrors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,20 +17,16 @@ final class BillingStartup {
     private BillingStartup() {}
 
     /** Repeats an idempotent step while either of them fails. Any other error, and the last one, is thrown. */
-    static void retry(Runnable step) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                step.run();
-                return;
-            } catch (KubernetesClientException | StateMeshException e) {
-                if (attempt == MAX_ATTEMPTS
-                        || (e instanceof StateMeshException known
-                                && !known.code().equals(PostgresErrors.FAILED))) {
-                    throw e;
-                }
-                LOG.warn("event=start-delayed attempt={} cause=\"{}\"", attempt, e.getMessage());
-                TimeUnit.MILLISECONDS.sleep(Daemon.BACKOFF.after(attempt).toMillis());
-            }
+    static void retry(Runnable step) {
+        new Retry(MAX_ATTEMPTS, Daemon.BACKOFF::after, BillingStartup::isStarting).run(step::run);
+    }
+
+    private static boolean isStarting(Exception e) {
+        boolean isStarting = e instanceof KubernetesClientException
+                || (e instanceof StateMeshException known && known.code().equals(PostgresErrors.FAILED));
+        if (isStarting) {
+            LOG.warn("event=start-delayed cause=\"{}\"", e.getMessage());
         }
+        return isStarting;
     }
 }

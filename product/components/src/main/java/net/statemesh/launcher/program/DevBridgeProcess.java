@@ -13,6 +13,7 @@ import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.bridge.service.DevCommittee;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.Retry;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -47,21 +48,22 @@ record DevBridgeProcess(String zoneFolder, String accountKey, String homeUrl, De
         try (RoleLife life = new RoleLife();
                 ValidatorProcess chain = startChain(route.resolveSibling("chain"), account.address())) {
             // Billing deploys with the same account at the same time, so a transaction can lose its nonce.
-            for (int attempt = 1; Files.notExists(route); attempt++) {
-                try {
+            new Retry(MAX_ATTEMPTS, Daemon.BACKOFF::after, DevBridgeProcess::isRetried).run(() -> {
+                if (Files.notExists(route)) {
                     Json.write(route, deploy(account, committee));
-                } catch (StateMeshException e) {
-                    if (attempt == MAX_ATTEMPTS) {
-                        throw e;
-                    }
-                    LOG.info("The deployment will be retried. {}", e.sentence());
-                    Thread.sleep(Daemon.BACKOFF.after(attempt));
                 }
-            }
+            });
             try (Parts _ = committee.start(route, homeUrl, bridge.rpcUrl())) {
                 life.untilSignalledOrFailed(chain.failure());
             }
         }
+    }
+
+    private static boolean isRetried(Exception failure) {
+        if (failure instanceof StateMeshException e) {
+            LOG.info("The deployment will be retried. {}", e.sentence());
+        }
+        return failure instanceof StateMeshException;
     }
 
     private Route deploy(SigningKey account, DevCommittee committee) {

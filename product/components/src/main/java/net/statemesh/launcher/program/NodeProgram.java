@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Daemon;
@@ -30,6 +33,8 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Parts;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kvm.KvmPlugin;
@@ -55,8 +60,8 @@ final class NodeProgram implements Program {
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--data", "--node-key", "--state"),
-                Set.of("--kvm"),
-                "--data DIR --node-key FILE --state DIR [--kvm DEVICE]",
+                Set.of("--kvm", "--storage"),
+                "--data DIR --node-key FILE --state DIR [--kvm DEVICE] [--storage DIR]",
                 NodeProgram::run));
     }
 
@@ -73,7 +78,9 @@ final class NodeProgram implements Program {
                             "--node-key",
                             paths.nodeKey().toString(),
                             "--state",
-                            Files.createDirectories(paths.member()).toString()));
+                            Files.createDirectories(paths.member()).toString(),
+                            "--storage",
+                            paths.storage().toString()));
                     if (node.hasKvm()) {
                         Files.createDirectories(KvmPlugin.FOLDER);
                         options.addAll(List.of("--kvm", Kvm.DEVICE.toString()));
@@ -88,12 +95,10 @@ final class NodeProgram implements Program {
         NodeFolder folder = new NodeFolder(options.file("--data"));
         NodeFolder.State state = state(folder);
         SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
+        Optional<Path> storage = Optional.ofNullable(options.text("--storage")).map(Path::of);
         try (RoleLife life = new RoleLife();
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
-                Daemon _ = options.text("--kvm") == null
-                        ? null
-                        : KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"));
                 Daemon _ = Daemon.start(
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
@@ -102,10 +107,15 @@ final class NodeProgram implements Program {
                     new RegistryMirrors(folder).preferReachable(state(folder).zone(), RegistryTokens.PORT);
                     return PROBE_INTERVAL;
                 });
-                Daemon _ = Daemon.start(
-                        "health-member",
-                        Set.of(IOException.class),
-                        () -> runMember(folder, state.grant(), options.file("--state"), fence))) {
+                Parts member = new Parts()) {
+            // Both hold a socket inside their loop, which must be free before the next start.
+            member.keep(Daemon.start(
+                    "health-member",
+                    Set.of(IOException.class),
+                    () -> runMember(folder, state.grant(), options.file("--state"), fence, storage))::closeAndWait);
+            if (options.text("--kvm") != null) {
+                member.keep(KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"))::closeAndWait);
+            }
             life.untilSignalled();
         }
     }
@@ -120,7 +130,8 @@ final class NodeProgram implements Program {
     }
 
     /** Fails until the mesh address exists. Heartbeats continue while the API client is replaced for a new certificate. */
-    private static Duration runMember(NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence)
+    private static Duration runMember(
+            NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence, Optional<Path> storage)
             throws IOException, InterruptedException {
         try (MemberLoop member = new MemberLoop(
                 grant.name(),
@@ -132,8 +143,14 @@ final class NodeProgram implements Program {
                 String certificate = Files.readString(folder.clientCertificate());
                 try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig())) {
                     api.followHealth(member::follow);
+                    BlockingQueue<Path> wanted = new ArrayBlockingQueue<>(1);
+                    storage.filter(Files::notExists)
+                            .ifPresent(data -> api.followStorageWakeup(() -> wanted.offer(data)));
                     while (certificate.equals(Files.readString(folder.clientCertificate()))) {
-                        Thread.sleep(RELOAD_INTERVAL);
+                        Path data = wanted.poll(RELOAD_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+                        if (data != null) {
+                            AtomicFile.makeFolder(data); // The storage service waits for it.
+                        }
                     }
                 }
             }

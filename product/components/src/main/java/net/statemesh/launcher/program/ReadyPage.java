@@ -2,17 +2,17 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.machine.HttpCall;
 
 /** Reads what a process reports about itself at {@code /readyz} and similar pages. */
 final class ReadyPage {
     private static final int PATIENCE_MILLIS = 2_000;
+    private static final int MAX_BYTES = 1 << 20;
 
     private ReadyPage() {}
 
@@ -29,19 +29,12 @@ final class ReadyPage {
 
     /** The lines of a 503 response, no lines for any other status, and empty when the process does not respond. */
     static Optional<List<String>> lines(String hostAndPort, String path) {
-        try {
-            HttpURLConnection page = (HttpURLConnection)
-                    URI.create("http://" + hostAndPort + path).toURL().openConnection();
-            page.setConnectTimeout(PATIENCE_MILLIS);
-            page.setReadTimeout(PATIENCE_MILLIS);
-            if (page.getResponseCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                return Optional.of(List.of());
-            }
-            try (InputStream in = page.getErrorStream()) {
-                return Optional.of(new String(in == null ? new byte[0] : in.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .toList());
-            }
+        try (HttpCall page =
+                new HttpCall(URI.create("http://" + hostAndPort + path), PATIENCE_MILLIS, PATIENCE_MILLIS)) {
+            return Optional.of(
+                    page.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                            ? page.text(MAX_BYTES).lines().toList()
+                            : List.of());
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainClientErrors;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
+import net.statemesh.client.Submission;
 import net.statemesh.contracts.Admission;
 import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryCalls;
@@ -30,12 +32,9 @@ import net.statemesh.contracts.RegistryViews;
 import net.statemesh.contracts.Tower;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.transaction.TransactionDraft;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
-import net.statemesh.evm.type.Word;
 import net.statemesh.machine.Parts;
-import net.statemesh.validator.genesis.DevNetwork;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,20 +125,13 @@ public final class ChainAdmissions {
     }
 
     private void send(String purpose, List<Bytes> calls) {
-        long nonce = chain.number("eth_getTransactionCount", owner.address().toString(), "pending")
-                .longValue();
-        Word maxPrice = Word.of(chain.number("eth_gasPrice").shiftLeft(1));
-        Bytes signed = new TransactionDraft(
-                        DevNetwork.CHAIN_ID,
-                        nonce,
-                        Word.ZERO,
-                        maxPrice,
-                        GAS,
-                        Optional.of(ContractsV2.REGISTRY.address()),
-                        Word.ZERO,
-                        RegistryCalls.multicall(calls))
-                .sign(owner);
-        String hash = chain.call("eth_sendRawTransaction", signed.toString()).asText();
+        Submission submission = new Submission(
+                chain::call,
+                owner,
+                Optional.of(ContractsV2.REGISTRY.address()),
+                BigInteger.ZERO,
+                RegistryCalls.multicall(calls));
+        String hash = submission.send(Submission.Fees.current(chain::call, GAS));
         if (!chain.awaitReceipt(hash).path("status").asText().equals("0x1")) {
             throw new StateMeshException(
                     ChainClientErrors.NOT_ADMITTED,
