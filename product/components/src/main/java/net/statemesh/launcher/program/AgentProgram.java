@@ -94,6 +94,11 @@ public final class AgentProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.node.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(Role.ofFile(AgentProgram::run));
     }

@@ -22,13 +22,14 @@ import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.shared.ComponentThreads;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.ComponentSpec;
 import net.statemesh.launcher.supervisor.SupervisorConfig;
 import net.statemesh.zone.install.ZonePods;
 
 /** Derives each kind of zone from a list of programs, which is in the order of their start. */
-record Catalog(List<Program> programs) {
+record Catalog(List<Program> programs) implements ComponentThreads.Roles {
     List<LocalComponent> inLocalZone(Site site) {
         return programs.stream()
                 .flatMap(program -> LocalComponent.of(program, site).stream())
@@ -81,13 +82,21 @@ record Catalog(List<Program> programs) {
     Map<String, Role> roles() {
         Map<String, Role> roles = new TreeMap<>();
         programs.forEach(program -> roles.putAll(program.roles()));
-        Stream.of(SharedProcess.values()).forEach(process -> roles.put(process.role(), SharedProcess.role(this::run)));
+        Stream.of(SharedProcess.values()).forEach(process -> roles.put(process.role(), SharedProcess.role(this)));
         return roles;
     }
 
-    /** Runs the role that {@code run WORDS} names in the calling thread. */
-    void run(List<String> words) throws Exception {
+    @Override
+    public void run(List<String> words) throws Exception {
         prepare(words).call();
+    }
+
+    @Override
+    public List<String> loggers(String role) {
+        return programs.stream()
+                .filter(program -> program.roles().containsKey(role))
+                .flatMap(program -> program.loggers().stream())
+                .toList();
     }
 
     /** Throws an error that lists all roles, unless the words name one and its options. */

@@ -29,6 +29,11 @@ public final class ClusterDnsProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.node.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--zone", "--range", "--address", "--kubeconfig", "--state"),

@@ -85,6 +85,11 @@ final class EnrollmentProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.join.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--data", "--kubeconfig"), Set.of(), "--data DIR --kubeconfig FILE", EnrollmentProgram::run));

@@ -82,6 +82,11 @@ public final class MasterProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.zone.", "net.statemesh.console.", "net.statemesh.launcher.registry.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(Role.ofFile(MasterAssembly::inLocalZone));
     }

@@ -37,6 +37,11 @@ public final class MeshProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.mesh.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--data"),

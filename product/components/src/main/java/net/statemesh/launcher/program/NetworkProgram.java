@@ -27,6 +27,11 @@ public final class NetworkProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.node.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(new Role(
                 Set.of("--node", "--zone", "--range", "--address", "--pod-range", "--kubeconfig", "--state", "--cni"),

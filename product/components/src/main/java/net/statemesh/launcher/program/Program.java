@@ -62,6 +62,11 @@ public interface Program {
         return Optional.empty();
     }
 
+    /** Returns the prefixes of its loggers. In a shared process, they assign it the lines that threads of libraries write. */
+    default List<String> loggers() {
+        return List.of();
+    }
+
     /** Returns its roles by name. A program with more than {@link #role} overrides it. */
     default Map<String, Role> roles() {
         return role().map(role -> Map.of(name(), role)).orElse(Map.of());

@@ -62,6 +62,11 @@ public final class RegionProgram implements Program {
     }
 
     @Override
+    public List<String> loggers() {
+        return List.of("net.statemesh.gateway.");
+    }
+
+    @Override
     public Optional<Role> role() {
         return Optional.of(Role.ofFile(RegionProgram::run));
     }

@@ -55,14 +55,16 @@ public final class SharedServices implements Services {
     /** Returns the services in a state folder, where the components of a shared process take its place. */
     public static List<Service> installedIn(Path root) throws IOException {
         List<Service> shared = new InstalledServices(root.resolve("shared")).all();
-        return new InstalledServices(root)
-                .all().stream()
-                        .flatMap(service -> Stream.of(SharedProcess.values())
-                                .filter(process -> process.role().equals(service.name()))
-                                .findFirst()
-                                .map(process -> shared.stream().filter(process::runs))
-                                .orElse(Stream.of(service)))
-                        .toList();
+        Map<String, Service> all = new LinkedHashMap<>();
+        for (Service service : new InstalledServices(root).all()) {
+            SharedProcess.named(service.name())
+                    .map(process -> shared.stream().filter(process::runs))
+                    .orElse(Stream.of(service))
+                    .forEach(each -> all.put(each.name(), each));
+        }
+        // After an interrupted upgrade, their process may not be installed yet.
+        shared.forEach(component -> all.put(component.name(), component));
+        return List.copyOf(all.values());
     }
 
     @Override
@@ -77,6 +79,11 @@ public final class SharedServices implements Services {
                 .filter(service -> SharedProcess.of(service).isPresent())
                 .toList();
         components.put(shared);
+        for (Service earlier : processes.installed()) {
+            if (shared.stream().anyMatch(component -> component.name().equals(earlier.name()))) {
+                processes.remove(earlier.name()); // Earlier releases gave it a process of its own.
+            }
+        }
         Map<String, Service> started = new LinkedHashMap<>();
         for (Service service : services) {
             Optional<SharedProcess> process = SharedProcess.of(service);
@@ -84,11 +91,6 @@ public final class SharedServices implements Services {
                 started.put(service.name(), service);
             } else if (!started.containsKey(process.get().role())) {
                 started.put(process.get().role(), configure(process.get()));
-            }
-        }
-        for (Service earlier : processes.installed()) {
-            if (shared.stream().anyMatch(component -> component.name().equals(earlier.name()))) {
-                processes.remove(earlier.name()); // Earlier releases gave it a process of its own.
             }
         }
         // A component that restarted its own process would not finish this call. The process exits by itself if its

@@ -29,6 +29,8 @@ import net.statemesh.machine.AtomicFile;
 /** Runs services under StateMesh's supervisor, on a machine without systemd. After a reboot, {@code statemesh host start} starts them. */
 final class SupervisedServices implements Services {
     private static final long GRACE_MILLIS = 10_000;
+    /** The services would otherwise inherit the priority of the caller, which can be a shared process. */
+    private static final String RESET_PRIORITY = "renice 0 -p $$ > /dev/null; exec \"$@\"";
 
     private final ZoneFolder folder;
     private final List<String> supervisorCommand;
@@ -122,7 +124,9 @@ final class SupervisedServices implements Services {
                 .toList();
         supervisor.ensure(
                 new SupervisorConfig(folder.root().toString(), specs),
-                spec(Service.of(SupervisorProcess.NAME, "", command), marker),
+                spec(
+                        Service.of(SupervisorProcess.NAME, "", command).wrappedIn("sh", "-c", RESET_PRIORITY, "sh"),
+                        marker),
                 Clock.systemUTC());
     }
 

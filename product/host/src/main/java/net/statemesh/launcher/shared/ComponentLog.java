@@ -5,6 +5,9 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -14,11 +17,12 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.LineFormatter;
 
 /**
- * Writes each line into the log of the component whose thread produced it. A thread belongs to the component that created it. The lines of all
- * other threads go to standard error, which is the log of the process.
+ * Writes each line into the log of the component whose thread produced it. A thread belongs to the component that created it. Libraries also
+ * run callbacks on threads of their own, and there the logger's name decides. All other lines go to the log of the process.
  */
 final class ComponentLog extends Handler {
     private static final InheritableThreadLocal<Owner> OWNER = new InheritableThreadLocal<>();
+    private static final Map<String, Owner> BY_LOGGER = new ConcurrentHashMap<>();
     private static final LineFormatter FORMAT = new LineFormatter();
     /** Under systemd, the journal gets a copy of each line. */
     private static final boolean HAS_JOURNAL = System.getenv("JOURNAL_STREAM") != null;
@@ -34,13 +38,19 @@ final class ComponentLog extends Handler {
     }
 
     /** Assigns the current thread, and the threads that it creates, to a component. */
-    static void assign(ZoneFolder folder, String component) {
+    static void assign(ZoneFolder folder, String component, List<String> loggers) {
         OWNER.set(new Owner(folder, component));
+        loggers.forEach(prefix -> BY_LOGGER.put(prefix, OWNER.get()));
     }
 
     @Override
     public void publish(LogRecord entry) {
         Owner owner = OWNER.get();
+        for (Map.Entry<String, Owner> known : BY_LOGGER.entrySet()) {
+            if (owner == null && String.valueOf(entry.getLoggerName()).startsWith(known.getKey())) {
+                owner = known.getValue();
+            }
+        }
         if (owner == null) {
             System.err.print(FORMAT.format(entry));
         } else {

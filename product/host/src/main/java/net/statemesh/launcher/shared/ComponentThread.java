@@ -88,7 +88,8 @@ final class ComponentThread {
      * means that an earlier run has left its socket open.
      */
     boolean needsNewProcess() {
-        boolean isStuck = isStoppingFor(GIVE_UP_AFTER) || (bindFailures >= MAX_BIND_FAILURES && starts > bindFailures);
+        boolean isStuck = isStoppingFor(GIVE_UP_AFTER)
+                || (run == null && bindFailures >= MAX_BIND_FAILURES && starts > bindFailures);
         if (isStuck) {
             log(Level.SEVERE, "event=exiting reason=\"the component cannot be restarted inside its process\"");
         }
@@ -127,7 +128,7 @@ final class ComponentThread {
     }
 
     private void runRole(ComponentSpec spec, CountDownLatch stop) {
-        ComponentLog.assign(folder, name);
+        ComponentLog.assign(folder, name, roles.loggers(spec.command().getFirst()));
         try {
             RoleLife.endingWith(stop, () -> {
                 roles.run(spec.command());

@@ -38,6 +38,11 @@ public final class ComponentThreads implements AutoCloseable {
     @FunctionalInterface
     public interface Roles {
         void run(List<String> words) throws Exception;
+
+        /** Returns the prefixes of the loggers that a role uses. */
+        default List<String> loggers(String role) {
+            return List.of();
+        }
     }
 
     private final Path file;
@@ -45,7 +50,7 @@ public final class ComponentThreads implements AutoCloseable {
     private final Roles roles;
     private final Clock clock;
     private final ZoneFolder folder;
-    private final List<ComponentSpec> ownSpec;
+    private final List<String> ownVersion;
     private final Parts parts = new Parts();
     private final Map<String, ComponentThread> components = new LinkedHashMap<>();
     private List<Object> fileVersion;
@@ -60,7 +65,7 @@ public final class ComponentThreads implements AutoCloseable {
         fileVersion = fileVersion();
         config = JsonFile.read(file, SupervisorConfig.class).orElseThrow();
         folder = new ZoneFolder(Path.of(config.folder()));
-        ownSpec = ownSpec();
+        ownVersion = ownVersion();
         if (Files.notExists(folder.supervisorConfig())) {
             parts.keep(Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                 LogRotation.rotate(folder.logs());
@@ -75,7 +80,7 @@ public final class ComponentThreads implements AutoCloseable {
      */
     public boolean reconcile() {
         reload();
-        if (!ownSpec().equals(ownSpec)) {
+        if (!ownVersion().equals(ownVersion)) {
             LOG.info("event=exiting reason=\"the definition of this process has changed\"");
             return false;
         }
@@ -113,9 +118,10 @@ public final class ComponentThreads implements AutoCloseable {
         return List.of(attributes.fileKey(), attributes.lastModifiedTime());
     }
 
-    private List<ComponentSpec> ownSpec() {
+    private List<String> ownVersion() {
         return config.components().stream()
                 .filter(spec -> spec.name().equals(name))
+                .map(ComponentSpec::version)
                 .toList();
     }
 

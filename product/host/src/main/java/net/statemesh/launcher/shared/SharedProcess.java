@@ -46,6 +46,10 @@ public enum SharedProcess {
         return Stream.of(values()).filter(process -> process.runs(service)).findFirst();
     }
 
+    public static Optional<SharedProcess> named(String name) {
+        return Stream.of(values()).filter(process -> process.role.equals(name)).findFirst();
+    }
+
     /** Returns whether the caller is one of its components. */
     public boolean isThisProcess() {
         return role.equals(running);

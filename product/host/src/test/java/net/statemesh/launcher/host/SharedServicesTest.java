@@ -2,6 +2,7 @@
 package net.statemesh.launcher.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,25 @@ class SharedServicesTest {
     }
 
     @Test
+    void interruptedUpgradeLosesNoComponent() throws IOException {
+        systemd.start(List.of(role("mesh"), role("tower")));
+        Services failing = new SharedServices(
+                new SystemdServices(
+                        root,
+                        root.resolve("units"),
+                        command -> new SystemProgram.Result(
+                                command.contains("statemesh-tower.service") ? 1 : 0, false, "", "")),
+                root);
+
+        assertThatThrownBy(() -> failing.start(List.of(shared("mesh"), shared("tower"))))
+                .hasMessageContaining("systemctl disable");
+
+        assertThat(services.installed()).containsExactlyInAnyOrder(shared("mesh"), shared("tower"));
+        services.start(services.installed());
+        assertThat(systemd.installed()).extracting(Service::name).containsExactly("machine-components");
+    }
+
+    @Test
     void addingOrChangingAComponentDoesNotRestartItsProcess() throws IOException {
         services.start(List.of(shared("mesh")));
         calls.clear();
@@ -85,6 +105,7 @@ class SharedServicesTest {
     void processStopsAndIsRemovedWithItsLastComponent() throws IOException {
         services.start(List.of(shared("mesh"), shared("tower")));
 
+        calls.clear();
         services.remove("tower");
         assertThat(calls).noneMatch(call -> call.contains(" stop ") || call.contains(" disable "));
         assertThat(services.installed()).extracting(Service::name).containsExactly("mesh");

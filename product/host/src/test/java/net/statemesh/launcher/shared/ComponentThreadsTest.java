@@ -181,6 +181,39 @@ class ComponentThreadsTest {
     }
 
     @Test
+    void portOfAnotherProgramDoesNotEndTheProcess() throws IOException {
+        start(component("blocked", "1"));
+
+        reconcileUntil(() -> starts.size() == 5);
+    }
+
+    @Test
+    void anotherEnvironmentDoesNotEndTheProcess() throws IOException {
+        start();
+
+        JsonFile.write(
+                folder.supervisorConfig(),
+                new SupervisorConfig(
+                        root.toString(),
+                        List.of(new ComponentSpec(
+                                PROCESS, List.of("java"), Map.of("PATH", "/opt"), List.of(), List.of(), "1"))));
+
+        assertThat(threads.reconcile()).isTrue();
+    }
+
+    @Test
+    void lineFromAThreadOfALibraryIsAssignedByItsLogger() throws InterruptedException {
+        Thread.startVirtualThread(() -> ComponentLog.assign(folder, "network", List.of("example.network.")))
+                .join();
+        LogRecord entry = new LogRecord(Level.INFO, "a route has changed");
+        entry.setLoggerName("example.network.Routes");
+
+        new ComponentLog().publish(entry);
+
+        assertThat(folder.log("network")).content().contains("a route has changed");
+    }
+
+    @Test
     void ownProcessOfAnEarlierReleaseIsTerminatedFirst() throws IOException {
         Process earlier = new ProcessBuilder("sleep", "1000").start();
         parts.keep(earlier::destroyForcibly);
@@ -237,6 +270,7 @@ class ComponentThreadsTest {
         starts.add(role);
         switch (words.getFirst()) {
             case "starting" -> new CountDownLatch(1).await();
+            case "blocked" -> throw new BindException("Address already in use");
             case "stuck" -> released.join();
             case "leaking" ->
                 throw starts.size() == 1

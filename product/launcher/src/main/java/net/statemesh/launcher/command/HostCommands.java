@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Session;
@@ -145,9 +144,8 @@ public final class HostCommands {
                 throw new StateMeshException(
                         LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", List.of(), List.of("use 1 or more"));
             }
-            boolean isProcess = Stream.of(SharedProcess.values())
-                    .anyMatch(process -> process.role().equals(name));
-            select(session, command, isProcess ? List.of() : List.of(name));
+
+            select(session, command, SharedProcess.named(name).isPresent() ? List.of() : List.of(name));
             Host.services().log(name, lines).forEach(session.console()::result);
             return 0;
         }

@@ -86,7 +86,7 @@ class NewComponentTest {
                         tuple("clock-node-1", "machine-components-node-1"));
         JsonFile.write(folder.supervisorConfig(), config);
         try (ComponentThreads node = new ComponentThreads(
-                folder.supervisorConfig(), "machine-components-node-1", CATALOG::run, Clock.systemUTC())) {
+                folder.supervisorConfig(), "machine-components-node-1", CATALOG, Clock.systemUTC())) {
             assertThat(node.reconcile()).isTrue();
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> CATALOG.inLocalZone(site)

@@ -72,6 +72,8 @@ public final class SystemdServices implements Services {
     public void alias(String name, String service) throws IOException {
         Path unit = units.resolve(UnitFile.name(name));
         if (!Files.exists(unit, LinkOption.NOFOLLOW_LINKS)) {
+            // If the package's unit of this name stayed loaded, the reload could give its state to the service.
+            SystemProgram.Result _ = executable.run(List.of("systemctl", "disable", "--now", UnitFile.name(name)));
             Files.createSymbolicLink(unit, Path.of(UnitFile.name(service)));
             run("systemctl", "daemon-reload");
         }
