@@ -22,9 +22,18 @@ remove_folder() {
   find "$1/" -mindepth 1 -delete && { [ -L "$1" ] || mountpoint -q "$1" || rmdir "$1"; }
 }
 
-# Prints the units that `zone create`, `zone join` and `node join` have generated.
+# usage: without_aliases UNIT...
+# Omits the units that are links to the unit of a shared process. systemctl would apply a command to that process once for each name.
+without_aliases() {
+  for each; do
+    case $(readlink "/etc/systemd/system/$each" || true) in statemesh-*.service) ;; *) echo "$each" ;; esac
+  done
+}
+
+# Prints the units that `zone create`, `zone join` and `node join` have generated, without their aliases.
 generated_units() {
-  grep -ls '^# StateMesh replaces this file' /etc/systemd/system/statemesh-*.service | sed 's|.*/||'
+  # shellcheck disable=SC2046 # the names must split into words
+  without_aliases $(grep -ls '^# StateMesh replaces this file' /etc/systemd/system/statemesh-*.service | sed 's|.*/||')
 }
 
 # Succeeds if `node join` has set up Kubernetes on this machine. Otherwise, any kubelet folders belong to another installation.
