@@ -21,8 +21,10 @@ affected_modules() {
     folder=$(cut -d / -f 1-2 <<<"$file")
     # These tests read the manual and the sources of all modules.
     affected[tests/architecture]=yes
+    # The tests of product/lifecycle read these files.
+    case $file in product/launcher/src/main/product/jvm/* | docs/internals/adding.md) affected[product/lifecycle]=yes ;; esac
     if grep -qxF -- "$folder" <<<"$modules"; then pending+=("$folder")
-    elif [[ $file == examples/* ]]; then pending+=(clients/deploy product/launcher)
+    elif [[ $file == examples/* ]]; then pending+=(clients/deploy product/lifecycle)
     elif [ "$file" = docs/internals/lachesis.md ]; then affected[chain/lachesis]=yes
     elif [[ $file == *.md || $file == docs/* ]]; then affected[tests/acceptance]=yes
     else pending+=(all); fi

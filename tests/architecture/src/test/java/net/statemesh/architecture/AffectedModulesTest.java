@@ -7,14 +7,41 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ./build test --changed} must never leave out a module that a change can break. */
 class AffectedModulesTest {
     @Test
     void aModuleAffectsItselfAndEverythingThatDependsOnIt() throws Exception {
         assertThat(affectedBy("zone/dns/src/main/java/Any.java"))
-                .contains("zone/dns", "node/network", "node/agent", "product/launcher", "tests/architecture")
+                .contains(
+                        "zone/dns",
+                        "node/network",
+                        "node/agent",
+                        "product/host",
+                        "product/launcher",
+                        "tests/architecture")
                 .doesNotContain("chain/evm", "foundation/errors", "storage/block");
+    }
+
+    @Test
+    void aProductModuleAffectsOnlyThoseAboveIt() throws Exception {
+        assertThat(affectedBy("product/components/src/main/java/Any.java"))
+                .filteredOn(folder -> folder.startsWith("product/"))
+                .containsExactlyInAnyOrder(
+                        "product/components", "product/node-join", "product/lifecycle", "product/launcher");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "examples/regions.yaml",
+                "docs/internals/adding.md",
+                "product/launcher/src/main/product/jvm/cli.args"
+            })
+    void aFileAffectsAnotherModuleWhoseTestsReadIt(String file) throws Exception {
+        assertThat(affectedBy(file)).contains("product/lifecycle").doesNotContain("chain/evm");
     }
 
     @Test

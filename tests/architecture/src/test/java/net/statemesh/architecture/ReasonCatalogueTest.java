@@ -25,8 +25,10 @@ class ReasonCatalogueTest {
     private static final Path PAGE = Rooms.ROOT.resolve("docs/reference/reasons.md");
     private static final String OF_KUBERNETES = "## Reasons of Kubernetes";
     private static final Pattern ROW = Pattern.compile("^\\| `(\\w+)` \\|", Pattern.MULTILINE);
-    /** Rooms that judge or act; the command line only reads reasons, but for what people do with it. */
-    private static final List<String> ROOMS = List.of("api", "zone", "node", "ingress", "launcher", "cli", "billing");
+    /** The modules that can give a reason. The deploy library is left out, because it only reads them. */
+    private static final List<String> MODULES = List.of(
+            "api zone node network ingress billing cli host services control components node-join lifecycle launcher"
+                    .split(" "));
 
     @Test
     void everyReasonIsInThePageOnceAndThePageHasNoOther() throws IOException {
@@ -65,7 +67,7 @@ class ReasonCatalogueTest {
     private static String sources() throws IOException {
         Map<String, Path> rooms = Rooms.all();
         StringBuilder sources = new StringBuilder();
-        for (String room : ROOMS) {
+        for (String room : MODULES) {
             for (Path file : Rooms.sources(rooms.get(room))) {
                 if (!file.endsWith("Reason.java")) {
                     sources.append(Files.readString(file));
