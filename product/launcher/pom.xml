@@ -15,15 +15,19 @@
   <dependencies>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>host</artifactId>
+      <artifactId>api</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>services</artifactId>
+      <artifactId>cli</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>control</artifactId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -31,7 +35,55 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>node-join</artifactId>
+      <artifactId>contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>control</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>daemon</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>datapath</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>deploy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>errors</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>evm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>identity</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>images</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>join</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -39,7 +91,23 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>tower</artifactId>
+      <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>mesh</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>network</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>node-join</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -48,11 +116,31 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
-      <artifactId>mounts</artifactId>
+      <artifactId>payments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>s3-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>services</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>tower</artifactId>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
       <artifactId>validator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>zone</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -63,6 +151,10 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
     </dependency>
@@ -71,73 +163,13 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-jdk14</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>machine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>identity</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>daemon</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>images</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>datapath</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>node</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>zone</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>mesh</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>gateway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>network</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>join</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>net.statemesh</groupId>
-      <artifactId>cli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Assembles all modules into the {@code statemesh} executable. It starts, supervises, backs up and stops a zone on one machine, installs a zone on
- * an existing Kubernetes cluster, and joins machines to a zone.
+ * Assembles all modules into the {@code statemesh} executable. The other modules in {@code product} have packages below this one.
  *
  * <p>Start with {@link net.statemesh.launcher.Main}, which lists the commands. {@link net.statemesh.launcher.up.Up} starts a zone, and
  * {@link net.statemesh.launcher.program.Programs} lists the components that a zone runs.

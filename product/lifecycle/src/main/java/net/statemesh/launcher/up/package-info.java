@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Starts a zone: one step after the other, each of which only does what is not done yet. */
+/** Starts a local zone in steps that can be repeated. Start with {@link net.statemesh.launcher.up.Up}. */
 @NullMarked
 package net.statemesh.launcher.up;
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** An operator's machine joins a zone, and leaves it: by files that the units of the Debian package read. */
+/**
+ * Joins a machine to a zone, and removes it. Start with {@link net.statemesh.launcher.join.EnrolledJoin} for a zone with control machines, and
+ * with {@link net.statemesh.launcher.join.Join} for an existing cluster.
+ */
 @NullMarked
 package net.statemesh.launcher.join;
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The product as an OCI image, for a zone that runs as pods: a Java runtime, the libraries that it needs, our jars, and nothing else. */
+/**
+ * Builds OCI images from the product's own jars and Java runtime. Start with {@link net.statemesh.launcher.image.ProductImage} for the image of
+ * a zone that runs as pods, and with {@code ServiceRecipes} for those of its services.
+ */
 @NullMarked
 package net.statemesh.launcher.image;
 
