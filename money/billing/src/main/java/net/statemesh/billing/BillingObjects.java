@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.billing;
 
+import static net.statemesh.api.access.Rbac.clusterRole;
+import static net.statemesh.api.access.Rbac.only;
+import static net.statemesh.api.access.Rbac.role;
+import static net.statemesh.api.access.Rbac.rule;
+import static net.statemesh.api.access.Rbac.watch;
+
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.AuditHistories;
+import net.statemesh.api.access.Rbac;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.billing.Pause;
@@ -28,7 +29,6 @@ import net.statemesh.metering.zone.MeteringObjects;
 /** Installs the API objects of a billed zone. */
 public final class BillingObjects {
     private static final String NAME = "statemesh-billing";
-    private static final String RBAC = "rbac.authorization.k8s.io";
 
     private BillingObjects() {}
 
@@ -56,88 +56,39 @@ public final class BillingObjects {
 
     private static ConfigMap address(String url) {
         return new ConfigMapBuilder()
-                .withMetadata(named(BillingNames.CONFIG_MAP))
+                .withNewMetadata()
+                .withNamespace(PriceList.NAMESPACE)
+                .withName(BillingNames.CONFIG_MAP)
+                .endMetadata()
                 .addToData(BillingNames.URL_KEY, url)
                 .build();
     }
 
     private static List<HasMetadata> permissions() {
-        ObjectMeta clusterWide = new ObjectMetaBuilder().withName(NAME).build();
-        ObjectMeta amongUsers = new ObjectMetaBuilder(clusterWide)
-                .withNamespace(UserNames.NAMESPACE)
-                .build();
-        return List.of(
-                new ClusterRoleBuilder()
-                        .withMetadata(clusterWide)
-                        .withRules(
-                                rule(ApiGroup.GROUP, "projects", "get", "list", "watch")
-                                        .build(),
-                                rule(ApiGroup.GROUP, "projects/status", "get", "patch")
-                                        .build(),
-                                rule(ApiGroup.GROUP, "volumes", "list", "watch")
-                                        .addToResources("applications")
-                                        .build(),
-                                rule("apps", "deployments", "list", "watch")
-                                        .addToResources("replicasets", "statefulsets", "daemonsets")
-                                        .build(),
-                                rule("batch", "jobs", "list", "watch").build(),
-                                rule(RBAC, "rolebindings", "list", "watch").build(),
-                                rule("", "pods", "list", "watch", "delete").build(),
-                                rule("", "resourcequotas", "list", "watch", "create")
-                                        .build(),
-                                rule("", "resourcequotas", "delete")
-                                        .withResourceNames(Stream.of(Pause.values())
-                                                .map(Pause::quota)
-                                                .toList())
-                                        .build(),
-                                rule("", "events", "create").build(),
-                                rule(ApiGroup.GROUP, "histories", "create").build(),
-                                rule(ApiGroup.GROUP, "histories", "get", "update")
-                                        .withResourceNames(AuditHistories.name(AuditHistories.BILLING))
-                                        .build(),
-                                rule("authentication.k8s.io", "tokenreviews", "create")
-                                        .build(),
-                                rule("authorization.k8s.io", "subjectaccessreviews", "create")
-                                        .build())
-                        .build(),
-                new ClusterRoleBindingBuilder()
-                        .withMetadata(clusterWide)
-                        .withNewRoleRef(RBAC, "ClusterRole", NAME)
-                        .addNewSubject(RBAC, "Group", MeteringObjects.BILLING_GROUP, null)
-                        .build(),
-                new RoleBuilder()
-                        .withMetadata(named(NAME))
-                        .withRules(rule("", "configmaps", "get", "list", "watch")
-                                .withResourceNames(BillingNames.CONFIG_MAP, PriceList.NAME)
-                                .build())
-                        .build(),
-                new RoleBindingBuilder()
-                        .withMetadata(named(NAME))
-                        .withNewRoleRef(RBAC, "Role", NAME)
-                        .addNewSubject(RBAC, "Group", "system:authenticated", null)
-                        .build(),
-                new RoleBuilder()
-                        .withMetadata(amongUsers)
-                        .withRules(rule("", "serviceaccounts", "get").build())
-                        .build(),
-                new RoleBindingBuilder()
-                        .withMetadata(amongUsers)
-                        .withNewRoleRef(RBAC, "Role", NAME)
-                        .addNewSubject(RBAC, "Group", MeteringObjects.BILLING_GROUP, null)
-                        .build());
-    }
-
-    private static PolicyRuleBuilder rule(String group, String resource, String... verbs) {
-        return new PolicyRuleBuilder()
-                .withApiGroups(group)
-                .withResources(resource)
-                .withVerbs(verbs);
-    }
-
-    private static ObjectMeta named(String name) {
-        return new ObjectMetaBuilder()
-                .withNamespace(PriceList.NAMESPACE)
-                .withName(name)
-                .build();
+        String[] pauseQuotas = Stream.of(Pause.values()).map(Pause::quota).toArray(String[]::new);
+        List<HasMetadata> all = new ArrayList<>(clusterRole(
+                NAME,
+                List.of(MeteringObjects.BILLING_GROUP),
+                rule(ApiGroup.GROUP, "projects", "get", "list", "watch"),
+                rule(ApiGroup.GROUP, "projects/status", "get", "patch"),
+                watch(ApiGroup.GROUP, "volumes", "applications"),
+                watch("apps", "deployments", "replicasets", "statefulsets", "daemonsets"),
+                watch("batch", "jobs"),
+                watch(Rbac.API_GROUP, "rolebindings"),
+                rule("", "pods", "list", "watch", "delete"),
+                rule("", "resourcequotas", "list", "watch", "create"),
+                only(rule("", "resourcequotas", "delete"), pauseQuotas),
+                rule("", "events", "create"),
+                rule(ApiGroup.GROUP, "histories", "create"),
+                only(rule(ApiGroup.GROUP, "histories", "get", "update"), AuditHistories.name(AuditHistories.BILLING)),
+                rule("authentication.k8s.io", "tokenreviews", "create"),
+                rule("authorization.k8s.io", "subjectaccessreviews", "create")));
+        all.addAll(role(
+                PriceList.NAMESPACE,
+                NAME,
+                "system:authenticated",
+                only(rule("", "configmaps", "get", "list", "watch"), BillingNames.CONFIG_MAP, PriceList.NAME)));
+        all.addAll(role(UserNames.NAMESPACE, NAME, MeteringObjects.BILLING_GROUP, rule("", "serviceaccounts", "get")));
+        return all;
     }
 }

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.metering.zone;
 
+import static net.statemesh.api.access.Rbac.clusterRole;
+import static net.statemesh.api.access.Rbac.only;
+import static net.statemesh.api.access.Rbac.role;
+import static net.statemesh.api.access.Rbac.rule;
+import static net.statemesh.api.access.Rbac.watch;
+
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
@@ -23,33 +24,32 @@ import net.statemesh.api.price.PriceList;
 public final class MeteringObjects {
     public static final String BILLING_GROUP = "statemesh:billing";
 
-    private static final String RBAC = "rbac.authorization.k8s.io";
-
     private MeteringObjects() {}
 
     public static List<HasMetadata> all() {
-        PolicyRule readPrices =
-                configMaps("get").edit().withResourceNames(PriceList.NAME).build();
-        PolicyRule checkpoint = configMaps("get", "update")
-                .edit()
-                .withResourceNames(Checkpoint.NAME)
-                .build();
+        PolicyRule readPrices = only(configMaps("get"), PriceList.NAME);
+        PolicyRule checkpoint = only(configMaps("get", "update"), Checkpoint.NAME);
         return Stream.of(
                         List.<HasMetadata>of(new NamespaceBuilder()
                                 .withNewMetadata()
                                 .withName(PriceList.NAMESPACE)
                                 .endMetadata()
                                 .build()),
-                        role("prices", "system:authenticated", readPrices),
-                        role("master", SystemNames.MASTERS_GROUP, configMaps("create"), checkpoint),
-                        role("router", SystemNames.INGRESS_GROUP, configMaps("create")),
-                        role("collector", BILLING_GROUP, configMaps("get", "list", "delete")),
-                        clusterRole(
+                        role(PriceList.NAMESPACE, "prices", "system:authenticated", readPrices),
+                        role(
+                                PriceList.NAMESPACE,
                                 "master",
                                 SystemNames.MASTERS_GROUP,
+                                configMaps("create"),
+                                checkpoint),
+                        role(PriceList.NAMESPACE, "router", SystemNames.INGRESS_GROUP, configMaps("create")),
+                        role(PriceList.NAMESPACE, "collector", BILLING_GROUP, configMaps("get", "list", "delete")),
+                        clusterRole(
+                                PriceList.NAMESPACE + "-master",
+                                List.of(SystemNames.MASTERS_GROUP),
                                 watch("", "nodes", "pods"),
                                 watch(ApiGroup.GROUP, "projects", "applications", "volumes")),
-                        clusterRole("collector", BILLING_GROUP, watch("", "nodes")))
+                        clusterRole(PriceList.NAMESPACE + "-collector", List.of(BILLING_GROUP), watch("", "nodes")))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -69,42 +69,7 @@ public final class MeteringObjects {
                 .build();
     }
 
-    private static List<HasMetadata> role(String name, String group, PolicyRule... rules) {
-        return List.of(
-                new RoleBuilder().withMetadata(named(name)).withRules(rules).build(),
-                new RoleBindingBuilder()
-                        .withMetadata(named(name))
-                        .withNewRoleRef(RBAC, "Role", name)
-                        .addNewSubject(RBAC, "Group", group, null)
-                        .build());
-    }
-
-    private static List<HasMetadata> clusterRole(String user, String group, PolicyRule... rules) {
-        ObjectMeta name = new ObjectMetaBuilder()
-                .withName(PriceList.NAMESPACE + "-" + user)
-                .build();
-        return List.of(
-                new ClusterRoleBuilder().withMetadata(name).withRules(rules).build(),
-                new ClusterRoleBindingBuilder()
-                        .withMetadata(name)
-                        .withNewRoleRef(RBAC, "ClusterRole", name.getName())
-                        .addNewSubject(RBAC, "Group", group, null)
-                        .build());
-    }
-
     private static PolicyRule configMaps(String... verbs) {
-        return new PolicyRuleBuilder()
-                .withApiGroups("")
-                .withResources("configmaps")
-                .withVerbs(verbs)
-                .build();
-    }
-
-    private static PolicyRule watch(String group, String... resources) {
-        return new PolicyRuleBuilder()
-                .withApiGroups(group)
-                .withResources(resources)
-                .withVerbs("list", "watch")
-                .build();
+        return rule("", "configmaps", verbs);
     }
 }

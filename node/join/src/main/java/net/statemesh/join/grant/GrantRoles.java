@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.grant;
 
+import static net.statemesh.api.access.Rbac.clusterRole;
+import static net.statemesh.api.access.Rbac.role;
+import static net.statemesh.api.access.Rbac.rule;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.SystemNames;
@@ -25,8 +21,6 @@ public final class GrantRoles {
     /** The audience of the tokens from which a kubelet's credential provider learns the name of a pod. */
     public static final String REGISTRY_AUDIENCE = "statemesh-registry";
 
-    private static final String RBAC = "rbac.authorization.k8s.io";
-
     private GrantRoles() {}
 
     public static List<HasMetadata> all() {
@@ -36,53 +30,22 @@ public final class GrantRoles {
                 .withName(NAMESPACE)
                 .endMetadata()
                 .build());
-        all.addAll(role(NAMESPACE, MESH_GROUP, rule("configmaps", "get", "list", "watch", "update")));
-        all.addAll(role(
-                NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get", "list", "watch", "create", "update", "delete")));
-        all.addAll(role(SystemNames.NAMESPACE, ENROLLMENT_GROUP, rule("configmaps", "get")));
+        all.addAll(configMapsRole(NAMESPACE, MESH_GROUP, "get", "list", "watch", "update"));
+        all.addAll(configMapsRole(NAMESPACE, ENROLLMENT_GROUP, "get", "list", "watch", "create", "update", "delete"));
+        all.addAll(configMapsRole(SystemNames.NAMESPACE, ENROLLMENT_GROUP, "get"));
         all.addAll(clusterRole(
                 "statemesh-enrollment",
-                ENROLLMENT_GROUP,
-                rule("nodes", "get", "create", "delete"),
-                rule("pods", "list", "delete")));
+                List.of(ENROLLMENT_GROUP),
+                rule("", "nodes", "get", "create", "delete"),
+                rule("", "pods", "list", "delete")));
         all.addAll(clusterRole(
                 "statemesh-image-pulls",
-                "system:nodes",
-                rule(REGISTRY_AUDIENCE, "request-serviceaccounts-token-audience")));
+                List.of("system:nodes"),
+                rule("", REGISTRY_AUDIENCE, "request-serviceaccounts-token-audience")));
         return all;
     }
 
-    private static List<HasMetadata> clusterRole(String name, String group, PolicyRule... rules) {
-        ObjectMeta metadata = named(name).build();
-        return List.of(
-                new ClusterRoleBuilder().withMetadata(metadata).withRules(rules).build(),
-                new ClusterRoleBindingBuilder()
-                        .withMetadata(metadata)
-                        .withNewRoleRef(RBAC, "ClusterRole", name)
-                        .addNewSubject(RBAC, "Group", group, null)
-                        .build());
-    }
-
-    private static List<HasMetadata> role(String namespace, String group, PolicyRule rule) {
-        ObjectMeta name = named(group).withNamespace(namespace).build();
-        return List.of(
-                new RoleBuilder().withMetadata(name).withRules(rule).build(),
-                new RoleBindingBuilder()
-                        .withMetadata(name)
-                        .withNewRoleRef(RBAC, "Role", name.getName())
-                        .addNewSubject(RBAC, "Group", group, null)
-                        .build());
-    }
-
-    private static ObjectMetaBuilder named(String group) {
-        return new ObjectMetaBuilder().withName(group.replace(':', '-'));
-    }
-
-    private static PolicyRule rule(String resource, String... verbs) {
-        return new PolicyRuleBuilder()
-                .withApiGroups("")
-                .withResources(resource)
-                .withVerbs(verbs)
-                .build();
+    private static List<HasMetadata> configMapsRole(String namespace, String group, String... verbs) {
+        return role(namespace, group.replace(':', '-'), group, rule("", "configmaps", verbs));
     }
 }

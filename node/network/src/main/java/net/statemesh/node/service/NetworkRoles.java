@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.service;
 
+import static net.statemesh.api.access.Rbac.clusterRole;
+import static net.statemesh.api.access.Rbac.watch;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import java.util.List;
 
 /**
@@ -17,36 +16,15 @@ public final class NetworkRoles {
     public static final String DNS_GROUP = "statemesh:dns";
 
     private static final String NAME = "statemesh-network";
-    private static final String RBAC = "rbac.authorization.k8s.io";
 
     private NetworkRoles() {}
 
     public static List<HasMetadata> all() {
-        return List.of(
-                new ClusterRoleBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
-                        .withRules(
-                                watch("", "nodes", "namespaces", "services"),
-                                watch("discovery.k8s.io", "endpointslices"),
-                                watch("networking.k8s.io", "networkpolicies"))
-                        .build(),
-                new ClusterRoleBindingBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
-                        .withNewRoleRef(RBAC, "ClusterRole", NAME)
-                        .addNewSubject(RBAC, "Group", "system:nodes", null)
-                        .addNewSubject(RBAC, "Group", DNS_GROUP, null)
-                        .build());
-    }
-
-    private static PolicyRule watch(String group, String... resources) {
-        return new PolicyRuleBuilder()
-                .withApiGroups(group)
-                .withResources(resources)
-                .withVerbs("list", "watch")
-                .build();
+        return clusterRole(
+                NAME,
+                List.of("system:nodes", DNS_GROUP),
+                watch("", "nodes", "namespaces", "services"),
+                watch("discovery.k8s.io", "endpointslices"),
+                watch("networking.k8s.io", "networkpolicies"));
     }
 }

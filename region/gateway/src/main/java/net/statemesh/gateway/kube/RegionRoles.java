@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.gateway.kube;
 
+import static net.statemesh.api.access.Rbac.clusterRole;
+import static net.statemesh.api.access.Rbac.only;
+import static net.statemesh.api.access.Rbac.role;
+import static net.statemesh.api.access.Rbac.rule;
+import static net.statemesh.api.access.Rbac.watch;
+
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
-import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
-import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,83 +28,48 @@ public final class RegionRoles {
     public static final String GROUP = "statemesh:region";
 
     private static final String NAME = "statemesh-region";
-    private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String DISCOVERY = "discovery.k8s.io";
 
     private RegionRoles() {}
 
     /** Applies the roles, and names the region in the zone's settings. It can be repeated. */
     public static void install(KubernetesClient administrator, String region, String domain) {
-        List<HasMetadata> objects = new ArrayList<>(List.of(
-                new ClusterRoleBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
-                        .withRules(
-                                watch("", "nodes", "pods", "services").build(),
-                                watch(DISCOVERY, "endpointslices").build(),
-                                watch(ApiGroup.GROUP, "applications", "projects")
-                                        .build(),
-                                configMap(RegionNames.PEERS)
-                                        .addToVerbs("update")
-                                        .build(),
-                                configMap(PriceList.NAME).build())
-                        .build(),
-                new ClusterRoleBindingBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
-                        .withNewRoleRef(RBAC, "ClusterRole", NAME)
-                        .addNewSubject(RBAC, "Group", GROUP, null)
-                        .build(),
-                new ConfigMapBuilder()
-                        .withMetadata(metadata(RegionalHosts.CONFIG_MAP))
-                        .build(),
-                new ConfigMapBuilder()
-                        .withMetadata(metadata(SystemNames.ZONE_CONFIG_MAP))
-                        .addToData(RegionNames.SETTING, region)
-                        .build()));
+        List<HasMetadata> objects = new ArrayList<>();
         objects.addAll(
-                0,
-                role(
-                        metadata(NAME),
-                        GROUP,
-                        write("", "services"),
-                        write(DISCOVERY, "endpointslices"),
-                        configMap(SystemNames.ZONE_CONFIG_MAP).build(),
-                        configMap(RegionalHosts.CONFIG_MAP).addToVerbs("update").build()));
-        objects.addAll(
-                0,
-                role(
-                        metadata(NAME + "-routers"),
-                        SystemNames.INGRESS_GROUP,
-                        configMap(RegionalHosts.CONFIG_MAP).build()));
-        objects.addAll(
-                0,
-                role(
-                        metadata(NAME)
-                                .edit()
-                                .withNamespace(CertificateSecrets.NAMESPACE)
-                                .build(),
-                        GROUP,
-                        watch("", "secrets")
-                                .withResourceNames(region + "." + domain)
-                                .build()));
+                role(CertificateSecrets.NAMESPACE, NAME, GROUP, only(watch("", "secrets"), region + "." + domain)));
+        objects.addAll(role(
+                SystemNames.NAMESPACE,
+                NAME + "-routers",
+                SystemNames.INGRESS_GROUP,
+                watchConfigMap(RegionalHosts.CONFIG_MAP)));
+        objects.addAll(role(
+                SystemNames.NAMESPACE,
+                NAME,
+                GROUP,
+                rule("", "services", "create", "update", "delete"),
+                rule(DISCOVERY, "endpointslices", "create", "update", "delete"),
+                watchConfigMap(SystemNames.ZONE_CONFIG_MAP),
+                updateConfigMap(RegionalHosts.CONFIG_MAP)));
+        objects.addAll(clusterRole(
+                NAME,
+                List.of(GROUP),
+                watch("", "nodes", "pods", "services"),
+                watch(DISCOVERY, "endpointslices"),
+                watch(ApiGroup.GROUP, "applications", "projects"),
+                updateConfigMap(RegionNames.PEERS),
+                watchConfigMap(PriceList.NAME)));
+        objects.add(new ConfigMapBuilder()
+                .withMetadata(metadata(RegionalHosts.CONFIG_MAP))
+                .build());
+        objects.add(new ConfigMapBuilder()
+                .withMetadata(metadata(SystemNames.ZONE_CONFIG_MAP))
+                .addToData(RegionNames.SETTING, region)
+                .build());
         objects.forEach(object -> administrator
                 .resource(object)
                 .fieldManager(NAME)
                 .forceConflicts()
                 .serverSideApply());
-    }
-
-    private static List<HasMetadata> role(ObjectMeta metadata, String group, PolicyRule... rules) {
-        return List.of(
-                new RoleBuilder().withMetadata(metadata).withRules(rules).build(),
-                new RoleBindingBuilder()
-                        .withMetadata(metadata)
-                        .withNewRoleRef(RBAC, "Role", metadata.getName())
-                        .addNewSubject(RBAC, "Group", group, null)
-                        .build());
     }
 
     private static ObjectMeta metadata(String name) {
@@ -113,18 +79,11 @@ public final class RegionRoles {
                 .build();
     }
 
-    private static PolicyRuleBuilder configMap(String name) {
-        return watch("", "configmaps").withResourceNames(name);
+    private static PolicyRule watchConfigMap(String name) {
+        return only(watch("", "configmaps"), name);
     }
 
-    private static PolicyRule write(String group, String resource) {
-        return watch(group, resource).withVerbs("create", "update", "delete").build();
-    }
-
-    private static PolicyRuleBuilder watch(String group, String... resources) {
-        return new PolicyRuleBuilder()
-                .withApiGroups(group)
-                .withResources(resources)
-                .withVerbs("list", "watch");
+    private static PolicyRule updateConfigMap(String name) {
+        return only(rule("", "configmaps", "list", "watch", "update"), name);
     }
 }
