@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.FileTree;
 
 /** Reads and adds the files of a running docker-registry, so that several registries can hold the same images. */
 public final class RegistryReplica {
@@ -65,7 +66,7 @@ public final class RegistryReplica {
 
     /** Reads in the opposite order, so that a concurrent push yields no manifest without its layers. */
     private void collect(Path folder, List<Link> links) throws IOException {
-        for (Path entry : StoredRepository.list(folder).stream()
+        for (Path entry : FileTree.entries(folder).stream()
                 .sorted(Comparator.reverseOrder())
                 .toList()) {
             if (Files.isDirectory(entry)) {

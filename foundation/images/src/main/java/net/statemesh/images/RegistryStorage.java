@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import net.statemesh.machine.FileTree;
 
 /**
  * Garbage-collects the files of a running docker-registry. Its own garbage-collect command requires that no push is
@@ -70,8 +71,8 @@ public final class RegistryStorage {
         }
         Set<String> linked = linked();
         Files.createDirectories(cleared);
-        for (Path pair : StoredRepository.list(blobs)) {
-            for (Path blob : StoredRepository.list(pair)) {
+        for (Path pair : FileTree.entries(blobs)) {
+            for (Path blob : FileTree.entries(pair)) {
                 if (!linked.contains(String.valueOf(blob.getFileName()))) {
                     Files.move(blob, cleared.resolve(blob.getFileName()), StandardCopyOption.ATOMIC_MOVE);
                 }
@@ -97,14 +98,14 @@ public final class RegistryStorage {
     /** Restores the blobs that were linked after they were moved aside, and deletes the rest. */
     private void settle() throws IOException {
         Set<String> linked = linked();
-        for (Path blob : StoredRepository.list(cleared)) {
+        for (Path blob : FileTree.entries(cleared)) {
             String hash = String.valueOf(blob.getFileName());
             Path place = blobs.resolve(hash.substring(0, 2)).resolve(hash);
             if (linked.contains(hash) && !Files.exists(place)) {
                 Files.createDirectories(place.getParent());
                 Files.move(blob, place, StandardCopyOption.ATOMIC_MOVE);
             } else {
-                StoredRepository.delete(blob);
+                FileTree.remove(blob);
             }
         }
     }
@@ -129,7 +130,7 @@ public final class RegistryStorage {
      * pushed.
      */
     private void collect(Path folder, List<StoredRepository> found) throws IOException {
-        List<Path> entries = StoredRepository.list(folder);
+        List<Path> entries = FileTree.entries(folder);
         if (entries.stream().anyMatch(entry -> entry.endsWith("_manifests") || entry.endsWith("_layers"))) {
             found.add(
                     new StoredRepository(folder, repositories.relativize(folder).toString(), this::manifest));

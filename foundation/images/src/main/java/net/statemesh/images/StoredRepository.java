@@ -4,16 +4,14 @@ package net.statemesh.images;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 
 /** One repository as docker-registry stores it: links to manifests, tags and blobs. */
 final class StoredRepository {
@@ -47,14 +45,15 @@ final class StoredRepository {
     /** Unlinks every image. Repositories below this one stay. */
     void remove() throws IOException {
         for (Path links : List.of(tags, revisions, layers)) {
-            delete(links);
+            FileTree.remove(links);
         }
     }
 
     Set<String> linked() throws IOException {
         Set<String> hashes = new HashSet<>();
         for (Path folder : List.of(revisions, layers)) {
-            list(folder).forEach(link -> hashes.add(link.getFileName().toString()));
+            FileTree.entries(folder)
+                    .forEach(link -> hashes.add(link.getFileName().toString()));
         }
         return hashes;
     }
@@ -68,7 +67,7 @@ final class StoredRepository {
             throws IOException {
         Map<String, String> tagged = tagged();
         Set<String> kept = new HashSet<>();
-        for (Path revision : list(revisions)) {
+        for (Path revision : FileTree.entries(revisions)) {
             String hash = revision.getFileName().toString();
             Instant pushed = date(revision);
             boolean isFree = (released.contains(name + "@sha256:" + hash) && pushed.isBefore(releasedAt))
@@ -79,21 +78,21 @@ final class StoredRepository {
         }
         Set<String> gone = new HashSet<>();
         Instant lastGone = Instant.MIN;
-        for (Path revision : list(revisions)) {
+        for (Path revision : FileTree.entries(revisions)) {
             String hash = revision.getFileName().toString();
             if (!kept.contains(hash)) {
                 lastGone = date(revision).isAfter(lastGone) ? date(revision) : lastGone;
                 keep(hash, gone);
                 forget(hash, tagged);
-                delete(revision);
+                FileTree.remove(revision);
             }
         }
-        for (Path layer : list(layers)) {
+        for (Path layer : FileTree.entries(layers)) {
             String hash = layer.getFileName().toString();
             boolean isFree = (gone.contains(hash) && !date(layer).isAfter(lastGone))
                     || date(layer).isBefore(unnamedSince);
             if (isFree && !kept.contains(hash)) {
-                delete(layer);
+                FileTree.remove(layer);
             }
         }
     }
@@ -136,7 +135,7 @@ final class StoredRepository {
     /** Returns the manifest hashes by tag. */
     private Map<String, String> tagged() throws IOException {
         Map<String, String> tagged = new HashMap<>();
-        for (Path tag : list(tags)) {
+        for (Path tag : FileTree.entries(tags)) {
             Path current = tag.resolve("current/link");
             if (Files.exists(current)) {
                 tagged.put(
@@ -150,7 +149,7 @@ final class StoredRepository {
     private void forget(String hash, Map<String, String> tagged) throws IOException {
         for (Map.Entry<String, String> tag : tagged.entrySet()) {
             Path folder = tags.resolve(tag.getKey());
-            delete(
+            FileTree.remove(
                     tag.getValue().equals(hash)
                             ? folder
                             : folder.resolve("index/sha256").resolve(hash));
@@ -161,26 +160,5 @@ final class StoredRepository {
     private static Instant date(Path link) throws IOException {
         Path file = link.resolve("link");
         return Files.getLastModifiedTime(Files.exists(file) ? file : link).toInstant();
-    }
-
-    static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(folder)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : deepestFirst) {
-            Files.deleteIfExists(file);
-        }
     }
 }

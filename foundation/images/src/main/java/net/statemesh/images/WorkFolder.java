@@ -4,9 +4,7 @@ package net.statemesh.images;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 
 /** A private temporary folder that is deleted recursively on close. */
 public record WorkFolder(Path path) implements AutoCloseable {
@@ -16,12 +14,6 @@ public record WorkFolder(Path path) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(path)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : deepestFirst) {
-            Files.deleteIfExists(file);
-        }
+        FileTree.remove(path);
     }
 }

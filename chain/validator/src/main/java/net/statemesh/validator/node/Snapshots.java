@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 import net.statemesh.validator.store.RocksStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,16 +70,10 @@ public final class Snapshots {
      * new nodes nor displace newer snapshots.
      */
     public static void setAsideFrom(Path nodeFolder, int epoch) throws IOException {
-        Path folder = nodeFolder.resolve(FOLDER);
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        for (Path copy : named(folder, NAME)) {
+        for (Path copy : named(nodeFolder.resolve(FOLDER), NAME)) {
             if (epochOf(copy) >= epoch) {
                 Path aside = copy.resolveSibling("undone-" + copy.getFileName());
-                if (Files.exists(aside)) {
-                    remove(aside);
-                }
+                FileTree.remove(aside);
                 Files.move(copy, aside);
             }
         }
@@ -90,29 +84,19 @@ public final class Snapshots {
     }
 
     private void removeOld() throws IOException {
-        List<Path> copies = named(folder, NAME);
+        List<Path> copies = new ArrayList<>(named(folder, NAME));
         copies.sort(Comparator.comparingInt(Snapshots::epochOf).reversed());
         for (Path old : copies.subList(Math.min(KEPT, copies.size()), copies.size())) {
-            remove(old);
+            FileTree.remove(old);
         }
         for (Path unfinished : named(folder, UNFINISHED)) {
-            remove(unfinished);
+            FileTree.remove(unfinished);
         }
     }
 
     private static List<Path> named(Path folder, Pattern name) throws IOException {
-        try (Stream<Path> all = Files.list(folder)) {
-            return new ArrayList<>(all.filter(
-                            each -> name.matcher(each.getFileName().toString()).matches())
-                    .toList());
-        }
-    }
-
-    private static void remove(Path copy) throws IOException {
-        try (Stream<Path> files = Files.walk(copy)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        return FileTree.entries(folder).stream()
+                .filter(each -> name.matcher(each.getFileName().toString()).matches())
+                .toList();
     }
 }

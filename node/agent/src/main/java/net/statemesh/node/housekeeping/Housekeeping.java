@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.FileTree;
 import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.cri.ContainerView;
 import net.statemesh.node.image.ImageCollector;
@@ -106,11 +106,8 @@ public final class Housekeeping implements AutoCloseable {
     }
 
     private static List<Path> folders(Path parent) {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(parent)) {
-            return entries.filter(Files::isDirectory).toList();
+        try {
+            return FileTree.entries(parent).stream().filter(Files::isDirectory).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

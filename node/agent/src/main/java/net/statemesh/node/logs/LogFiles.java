@@ -4,12 +4,12 @@ package net.statemesh.node.logs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 
 /** Finds the files of one container's log: {@code 0.log}, and {@code 0.log.<time>} for rotated parts. */
 public final class LogFiles {
@@ -19,15 +19,14 @@ public final class LogFiles {
     public static List<Path> oldestFirst(Path log) {
         Path folder = folder(log);
         String prefix = log.getFileName() + ".";
-        try (Stream<Path> entries = Files.list(folder)) {
-            List<Path> rotated = entries.filter(p -> p.getFileName().toString().startsWith(prefix))
+        try {
+            List<Path> rotated = FileTree.entries(folder).stream()
+                    .filter(p -> p.getFileName().toString().startsWith(prefix))
                     .sorted(Comparator.comparing(p -> p.getFileName().toString()))
                     .toList();
             return Files.exists(log)
                     ? Stream.concat(rotated.stream(), Stream.of(log)).toList()
                     : rotated;
-        } catch (NoSuchFileException e) {
-            return List.of();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.volume;
 
+import static net.statemesh.machine.FileTree.entries;
+
 import io.fabric8.kubernetes.api.model.CSIPersistentVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -333,14 +335,6 @@ final class ClaimMounts implements MountRecovery.Mounts {
 
     private static Path ofPod(Path folder, String uid) {
         return folder.resolve("pods").resolve(uid);
-    }
-
-    private static List<Path> entries(Path folder) throws IOException {
-        try (Stream<Path> all = Files.list(folder)) {
-            return all.toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        }
     }
 
     private static StateMeshException failure(String beginning, Exception cause) {

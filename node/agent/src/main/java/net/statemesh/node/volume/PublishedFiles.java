@@ -7,12 +7,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 import net.statemesh.node.state.PrivateFiles;
 import net.statemesh.node.volume.VolumeFiles.Content;
 
@@ -122,11 +122,7 @@ final class PublishedFiles {
     }
 
     private void removeAllBut(Set<String> names, Path data) throws IOException {
-        List<Path> entries;
-        try (Stream<Path> all = Files.list(folder)) {
-            entries = all.toList();
-        }
-        for (Path entry : entries) {
+        for (Path entry : FileTree.entries(folder)) {
             String name = String.valueOf(entry.getFileName());
             boolean wanted =
                     name.startsWith(RESERVED) ? name.equals(CURRENT) || entry.equals(data) : names.contains(name);

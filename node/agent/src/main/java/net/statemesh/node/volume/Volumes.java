@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.FileTree;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
@@ -287,15 +287,12 @@ public final class Volumes {
     }
 
     private static void removeFolder(Path folder) {
-        Path volumes = folder.resolve("volumes");
-        if (Files.isDirectory(volumes)) {
-            try (Stream<Path> entries = Files.list(volumes)) {
-                entries.toList().forEach(MemoryDisk::unmount);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        try {
+            FileTree.entries(folder.resolve("volumes")).forEach(MemoryDisk::unmount);
+            FileTree.remove(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        PrivateFiles.removeTree(folder);
     }
 
     private Mount terminationMessage(Container container, int attempt, Pod pod) {

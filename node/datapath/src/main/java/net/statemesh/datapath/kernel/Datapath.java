@@ -4,11 +4,9 @@ package net.statemesh.datapath.kernel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import net.statemesh.datapath.changes.Delta;
 import net.statemesh.datapath.changes.Derived;
 import net.statemesh.datapath.kernel.Refused.Cause;
@@ -27,6 +24,7 @@ import net.statemesh.datapath.policy.Rule;
 import net.statemesh.datapath.policy.Rule.Peers;
 import net.statemesh.datapath.policy.Ruleset;
 import net.statemesh.datapath.service.ServicePort;
+import net.statemesh.machine.FileTree;
 import net.statemesh.machine.Ipv4Range;
 
 /**
@@ -373,11 +371,8 @@ public final class Datapath implements AutoCloseable {
 
     private static void forgetEarlier(Path pins) {
         for (String earlier : EARLIER_LAYOUTS) {
-            try (Stream<Path> maps =
-                    Files.exists(pins.resolve(earlier)) ? Files.walk(pins.resolve(earlier)) : Stream.of()) {
-                for (Path each : maps.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
+            try {
+                FileTree.remove(pins.resolve(earlier));
             } catch (IOException e) {
                 throw new KernelException("the maps of an earlier version cannot be removed", e);
             }

@@ -10,7 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import net.statemesh.machine.FileTree;
 
 /**
  * Attaches or replaces programs on interfaces. It prefers TCX (Linux 6.6), which other software's tc rules cannot
@@ -63,11 +63,8 @@ final class Hooks {
 
     /** Removes the pins of deleted interfaces. */
     void forgetGone() {
-        if (!Files.isDirectory(files)) {
-            return;
-        }
-        try (Stream<Path> all = Files.list(files)) {
-            for (Path file : all.toList()) {
+        try {
+            for (Path file : FileTree.entries(files)) {
                 if (!isOnLink(file)) {
                     Files.deleteIfExists(file);
                 }

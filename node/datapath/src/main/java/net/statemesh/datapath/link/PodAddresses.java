@@ -6,13 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import net.statemesh.datapath.kernel.KernelException;
+import net.statemesh.machine.FileTree;
 import net.statemesh.machine.Ipv4Range;
 
 /**
@@ -98,15 +97,8 @@ public final class PodAddresses {
     }
 
     private Map<Ipv4Range, String> taken() throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return Map.of();
-        }
         Map<Ipv4Range, String> taken = new HashMap<>();
-        List<Path> files;
-        try (Stream<Path> all = Files.list(folder)) {
-            files = all.toList();
-        }
-        for (Path file : files) {
+        for (Path file : FileTree.entries(folder)) {
             Optional<Ipv4Range> address = Ipv4Range.parse(file.getFileName().toString());
             if (address.isPresent()) {
                 taken.put(
