@@ -3,7 +3,6 @@ package net.statemesh.mounts;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -15,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.files.FileSystemNames;
-import net.statemesh.csi.v1.Csi;
-import net.statemesh.csi.v1.IdentityGrpc;
+import net.statemesh.csi.DriverServices;
 import net.statemesh.csi.v1.Plugins;
-import net.statemesh.csi.v1.RegistrationGrpc;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -54,8 +51,8 @@ public final class FilesDriver implements AutoCloseable {
                 .workerEventLoopGroup(loop)
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .addService(new NodeCalls(node, mounts))
-                .addService(new Identity())
-                .addService(new Registration())
+                .addService(DriverServices.identity(FileSystemNames.DRIVER))
+                .addService(DriverServices.registration(FileSystemNames.DRIVER, FilesDriver::logRegistration))
                 .build()
                 .start();
     }
@@ -79,46 +76,9 @@ public final class FilesDriver implements AutoCloseable {
         return (int) Math.max(MIN_MOUNTS, memoryBytes / NODE_MEMORY_PER_MOUNT_BYTES);
     }
 
-    private static final class Identity extends IdentityGrpc.IdentityImplBase {
-        @Override
-        public void getPluginInfo(Csi.Nothing request, StreamObserver<Csi.PluginInfo> response) {
-            NodeCalls.respond(
-                    response,
-                    () -> Csi.PluginInfo.newBuilder()
-                            .setName(FileSystemNames.DRIVER)
-                            .setVendorVersion("1")
-                            .build());
-        }
-
-        @Override
-        public void getPluginCapabilities(Csi.Nothing request, StreamObserver<Csi.Nothing> response) {
-            NodeCalls.respond(response, Csi.Nothing::getDefaultInstance);
-        }
-
-        @Override
-        public void probe(Csi.Nothing request, StreamObserver<Csi.Nothing> response) {
-            NodeCalls.respond(response, Csi.Nothing::getDefaultInstance);
-        }
-    }
-
-    private static final class Registration extends RegistrationGrpc.RegistrationImplBase {
-        @Override
-        public void getInfo(Csi.Nothing request, StreamObserver<Plugins.Plugin> response) {
-            NodeCalls.respond(
-                    response,
-                    () -> Plugins.Plugin.newBuilder()
-                            .setType("CSIPlugin")
-                            .setName(FileSystemNames.DRIVER)
-                            .addSupportedVersions("1.0.0")
-                            .build());
-        }
-
-        @Override
-        public void notifyRegistrationStatus(Plugins.RegistrationStatus status, StreamObserver<Csi.Nothing> response) {
-            if (!status.getPluginRegistered()) {
-                LoggerFactory.getLogger(FilesDriver.class).warn("event=not-registered cause=\"{}\"", status.getError());
-            }
-            NodeCalls.respond(response, Csi.Nothing::getDefaultInstance);
+    private static void logRegistration(Plugins.RegistrationStatus status) {
+        if (!status.getPluginRegistered()) {
+            LoggerFactory.getLogger(FilesDriver.class).warn("event=not-registered cause=\"{}\"", status.getError());
         }
     }
 

@@ -77,7 +77,7 @@ final class NodeCalls extends NodeGrpc.NodeImplBase {
         respond(response, () -> Csi.NodeInfo.newBuilder().setNodeId(node).build());
     }
 
-    static <T> void respond(StreamObserver<T> response, Call<T> call) {
+    private static <T> void respond(StreamObserver<T> response, Call<T> call) {
         try {
             response.onNext(call.run());
             response.onCompleted();

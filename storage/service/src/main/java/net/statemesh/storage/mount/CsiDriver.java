@@ -3,7 +3,6 @@ package net.statemesh.storage.mount;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.StreamObserver;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
@@ -13,10 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import net.statemesh.csi.v1.Csi;
-import net.statemesh.csi.v1.IdentityGrpc;
+import net.statemesh.csi.DriverServices;
 import net.statemesh.csi.v1.Plugins;
-import net.statemesh.csi.v1.RegistrationGrpc;
 import net.statemesh.storage.head.Heads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,8 +53,8 @@ public final class CsiDriver implements AutoCloseable {
                 .workerEventLoopGroup(loop)
                 .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .addService(volumes)
-                .addService(new Identity())
-                .addService(new Registration())
+                .addService(DriverServices.identity(NAME))
+                .addService(DriverServices.registration(NAME, CsiDriver::logRegistration))
                 .build()
                 .start();
     }
@@ -76,53 +73,8 @@ public final class CsiDriver implements AutoCloseable {
         return volumes.staged();
     }
 
-    static <T> void say(StreamObserver<T> answer, T value) {
-        answer.onNext(value);
-        answer.onCompleted();
-    }
-
-    private static final class Identity extends IdentityGrpc.IdentityImplBase {
-        @Override
-        public void getPluginInfo(Csi.Nothing request, StreamObserver<Csi.PluginInfo> answer) {
-            say(
-                    answer,
-                    Csi.PluginInfo.newBuilder()
-                            .setName(NAME)
-                            .setVendorVersion("1")
-                            .build());
-        }
-
-        @Override
-        public void getPluginCapabilities(Csi.Nothing request, StreamObserver<Csi.Nothing> answer) {
-            say(answer, Csi.Nothing.getDefaultInstance());
-        }
-
-        @Override
-        public void probe(Csi.Nothing request, StreamObserver<Csi.Nothing> answer) {
-            say(answer, Csi.Nothing.getDefaultInstance());
-        }
-    }
-
-    private static final class Registration extends RegistrationGrpc.RegistrationImplBase {
-        @Override
-        public void getInfo(Csi.Nothing request, StreamObserver<Plugins.Plugin> answer) {
-            say(
-                    answer,
-                    Plugins.Plugin.newBuilder()
-                            .setType("CSIPlugin")
-                            .setName(NAME)
-                            .addSupportedVersions("1.0.0")
-                            .build());
-        }
-
-        @Override
-        public void notifyRegistrationStatus(Plugins.RegistrationStatus status, StreamObserver<Csi.Nothing> answer) {
-            LOG.info(
-                    "event=kubelet-responded registered={} error=\"{}\"",
-                    status.getPluginRegistered(),
-                    status.getError());
-            say(answer, Csi.Nothing.getDefaultInstance());
-        }
+    private static void logRegistration(Plugins.RegistrationStatus status) {
+        LOG.info("event=kubelet-responded registered={} error=\"{}\"", status.getPluginRegistered(), status.getError());
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import net.statemesh.csi.DriverServices;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.csi.v1.NodeGrpc;
 import net.statemesh.machine.DnsNames;
@@ -276,12 +277,12 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.STAGE_UNSTAGE_VOLUME);
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.GET_VOLUME_STATS);
         all.addCapabilitiesBuilder().getRpcBuilder().setType(Csi.NodeCapabilities.Rpc.Type.VOLUME_CONDITION);
-        CsiDriver.say(answer, all.build());
+        DriverServices.respond(answer, all.build());
     }
 
     @Override
     public void nodeGetInfo(Csi.Nothing request, StreamObserver<Csi.NodeInfo> answer) {
-        CsiDriver.say(answer, Csi.NodeInfo.newBuilder().setNodeId(node).build());
+        DriverServices.respond(answer, Csi.NodeInfo.newBuilder().setNodeId(node).build());
     }
 
     private static void require(Csi.Capability capability) {
@@ -343,7 +344,7 @@ final class NodeService extends NodeGrpc.NodeImplBase implements AutoCloseable {
             answer.onError(status.withDescription(e.getMessage()).asException());
             return;
         }
-        CsiDriver.say(answer, result);
+        DriverServices.respond(answer, result);
     }
 
     /**
