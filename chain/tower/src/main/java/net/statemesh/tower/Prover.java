@@ -2,13 +2,13 @@
 package net.statemesh.tower;
 
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.contracts.TowerTask;
+import net.statemesh.machine.CLibrary;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,14 +57,11 @@ final class Prover implements AutoCloseable {
     }
 
     /** Calls nice(2), which on Linux affects only the calling thread. Java's thread priorities have no effect there. */
-    @SuppressWarnings("restricted")
     private void lowerPriority() {
         try {
-            Linker linker = Linker.nativeLinker();
-            int niceness = (int) linker.downcallHandle(
-                            linker.defaultLookup().findOrThrow("nice"),
-                            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT))
-                    .invoke(NICENESS);
+            int niceness =
+                    (int) CLibrary.function("nice", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT))
+                            .invoke(NICENESS);
             // A process with a raised priority also sends heartbeats, and its cgroup does not yield to customers.
             cpuYield = niceness < NICENESS ? new CpuYield() : null;
         } catch (Throwable e) {

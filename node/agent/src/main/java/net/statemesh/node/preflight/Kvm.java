@@ -3,13 +3,13 @@ package net.statemesh.node.preflight;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.machine.CLibrary;
 
 /**
  * Probes hardware virtualization. {@code /dev/kvm} can exist although the CPU, the firmware or another hypervisor
@@ -51,14 +51,10 @@ public final class Kvm {
     }
 
     /** Calls a C function with two integer arguments and a zero. */
-    @SuppressWarnings("restricted")
     private static int call(String function, long first, long second) {
-        Linker linker = Linker.nativeLinker();
-        FunctionDescriptor type = FunctionDescriptor.of(
-                ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG);
         try {
-            return (int) linker.downcallHandle(
-                            linker.defaultLookup().findOrThrow(function), type, Linker.Option.firstVariadicArg(2))
+            return (int) CLibrary.function(
+                            function, CLibrary.words(ValueLayout.JAVA_INT, 3), Linker.Option.firstVariadicArg(2))
                     .invokeExact(first, second, 0L);
         } catch (Throwable e) {
             throw new IllegalStateException("cannot call " + function, e);

@@ -4,28 +4,25 @@ package net.statemesh.node.volume;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import net.statemesh.machine.CLibrary;
 
 /**
  * An open descriptor of a file or folder. It refers to the same inode even if the path is renamed or replaced by a
  * symbolic link.
  */
-@SuppressWarnings("restricted") // the signatures match the man pages
 final class HeldPath implements AutoCloseable {
     /** O_PATH, O_CLOEXEC and O_NOFOLLOW, the last of which differs by architecture. */
     private static final int FLAGS =
             010000000 | 02000000 | ("aarch64".equals(System.getProperty("os.arch")) ? 0100000 : 0400000);
 
-    private static final Linker LIBC = Linker.nativeLinker();
-    private static final MethodHandle OPEN = LIBC.downcallHandle(
-            LIBC.defaultLookup().findOrThrow("open"),
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
-    private static final MethodHandle CLOSE = LIBC.downcallHandle(
-            LIBC.defaultLookup().findOrThrow("close"), FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
+    private static final MethodHandle OPEN = CLibrary.function(
+            "open", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
+    private static final MethodHandle CLOSE =
+            CLibrary.function("close", FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
 
     private final int descriptor;
 

@@ -14,6 +14,7 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.machine.CLibrary;
 
 /** Bindings to libbpf, which Debian and Ubuntu install with iproute2. */
 @SuppressWarnings("restricted") // native calls are this module's purpose
@@ -51,9 +52,7 @@ final class Libbpf {
 
     /** Binds a libc function. */
     static MethodHandle ofSystem(String name, MemoryLayout... arguments) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_INT, arguments));
+        return CLibrary.function(name, FunctionDescriptor.of(JAVA_INT, arguments));
     }
 
     static int call(MethodHandle function, Object... arguments) {

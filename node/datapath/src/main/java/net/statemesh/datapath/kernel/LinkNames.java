@@ -2,23 +2,16 @@
 package net.statemesh.datapath.kernel;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 
 /**
  * Looks up interface indexes. Java omits interfaces without an address, and /sys may show another network namespace.
  */
-@SuppressWarnings("restricted")
 public final class LinkNames {
-    private static final MethodHandle INDEX = Linker.nativeLinker()
-            .downcallHandle(
-                    Linker.nativeLinker().defaultLookup().findOrThrow("if_nametoindex"),
-                    FunctionDescriptor.of(JAVA_INT, ADDRESS));
+    private static final MethodHandle INDEX = Libbpf.ofSystem("if_nametoindex", ADDRESS);
 
     private LinkNames() {}
 
