@@ -2,11 +2,11 @@
 package net.statemesh.images;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Sha256;
 
 /** Content address of a blob: {@code sha256:} and 64 lower-case hex digits (OCI image specification, descriptors). */
 public record Digest(String value) {
@@ -31,11 +31,7 @@ public record Digest(String value) {
     }
 
     public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.newDigest();
     }
 
     private static Digest ofHash(byte[] hash) {

@@ -2,8 +2,6 @@
 package net.statemesh.validator.gossip;
 
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -14,6 +12,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
+import net.statemesh.machine.Sha256;
 import net.statemesh.machine.Tls;
 
 /**
@@ -48,13 +47,7 @@ public final class NodeKey {
     }
 
     static String id(Certificate certificate) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(certificate.getPublicKey().getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(certificate.getPublicKey().getEncoded()));
     }
 
     /** Accepts any single certificate. Peers are admitted by their key after the handshake. */

@@ -3,8 +3,7 @@ package net.statemesh.datapath.policy;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import net.statemesh.machine.Sha256;
 
 /**
  * Derives IDs by hashing content. A restarted agent therefore computes the IDs that are already in the kernel's maps,
@@ -15,13 +14,8 @@ public final class ContentId {
 
     /** Hashes {@code content.toString()}, which must be stable across processes. The result is never 0. */
     public static long of(Object content) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(content.toString().getBytes(StandardCharsets.UTF_8));
-            long id = ByteBuffer.wrap(digest).getLong();
-            return id == 0 ? 1 : id;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] digest = Sha256.of(content.toString().getBytes(StandardCharsets.UTF_8));
+        long id = ByteBuffer.wrap(digest).getLong();
+        return id == 0 ? 1 : id;
     }
 }

@@ -4,9 +4,8 @@ package net.statemesh.files.model;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Set;
+import net.statemesh.machine.Sha256;
 
 /**
  * A name in a directory.
@@ -29,13 +28,8 @@ public record DirectoryEntry(Bytes name, long inode, int type) {
      * concurrent changes, and after a restart of the daemon, without any state.
      */
     public static long positionOf(Bytes name) {
-        try {
-            long hash = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(name.array()))
-                    .getLong();
-            return (hash >>> 2) + START + 1;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        long hash = ByteBuffer.wrap(Sha256.of(name.array())).getLong();
+        return (hash >>> 2) + START + 1;
     }
 
     /** One name that the kernel rejects would make its whole directory unreadable. */

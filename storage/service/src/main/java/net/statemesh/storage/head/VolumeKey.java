@@ -3,8 +3,6 @@ package net.statemesh.storage.head;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -14,6 +12,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import net.statemesh.block.store.Blocks;
 import net.statemesh.block.store.Geometry;
+import net.statemesh.machine.Sha256;
 
 /**
  * Encrypts blocks with AES-256-GCM and binds each to its position. A nonce is 64 random bits plus a counter, because
@@ -51,12 +50,7 @@ public final class VolumeKey {
 
     /** Returns a fingerprint that does not reveal the key. */
     public String check() {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), 0, Long.BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(key.getEncoded()), 0, Long.BYTES);
     }
 
     public Blocks seal(long firstBlock, byte[] clear, int from, int count) {
