@@ -12,6 +12,11 @@ public class StateMeshException extends RuntimeException {
     private final transient List<String> evidence;
     private final transient List<String> next;
 
+    /** Creates a failure without evidence. */
+    public StateMeshException(ErrorCode code, String sentence, String... next) {
+        this(code, sentence, List.of(), List.of(next));
+    }
+
     public StateMeshException(ErrorCode code, String sentence, List<String> evidence, List<String> next) {
         this(code, sentence, evidence, next, null);
     }
