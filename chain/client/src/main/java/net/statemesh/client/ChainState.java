@@ -44,8 +44,7 @@ public record ChainState(
                     status.has("genesis")
                             ? "The chain node at '" + node.url() + "' is still catching up."
                             : "The server at '" + node.url() + "' is not a StateMesh chain node.",
-                    List.of(),
-                    List.of("statemesh chain status --rpc " + node.url()));
+                    "statemesh chain status --rpc " + node.url());
         }
         Duration epochLength = Duration.ofMillis(status.path("epochMillis").asLong());
         return new ChainState(

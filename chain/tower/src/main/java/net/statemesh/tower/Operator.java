@@ -157,8 +157,7 @@ public final class Operator {
                     TowerErrors.BALANCE_TOO_LOW,
                     "The account " + address() + " has " + Amounts.text(balance) + "; a tower begins with "
                             + Amounts.text(needed) + ".",
-                    List.of(),
-                    List.of("send it " + Amounts.text(needed.subtract(balance)) + " or more"));
+                    "send it " + Amounts.text(needed.subtract(balance)) + " or more");
         }
         missingForRegistration(chain).ifPresent(missing -> {
             throw missing.toException();

@@ -2,7 +2,6 @@
 package net.statemesh.tower;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -78,8 +77,7 @@ final class TowerBuilder {
             throw new StateMeshException(
                     TowerErrors.HAS_LEFT,
                     "The tower of " + operator.address() + " has left at height " + tower.height() + ".",
-                    List.of(),
-                    List.of("register a new tower: statemesh node join"));
+                    "register a new tower: statemesh node join");
         }
         TowerViews towers = chain.towers();
         ZoneElection zone = new ZoneElection(towers.electionOf(tower.zone()), towers.clock(), known.rules);

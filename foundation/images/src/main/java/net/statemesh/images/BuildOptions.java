@@ -3,7 +3,6 @@ package net.statemesh.images;
 
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -29,8 +28,7 @@ public record BuildOptions(Path dockerfile, @Nullable String target, Map<String,
                         ImageErrors.INVALID,
                         "Build argument '" + name + "' must have a name of letters, digits, '_', '.' and '-' that"
                                 + " begins with a letter or '_', and a value without NUL.",
-                        List.of(),
-                        List.of("write it as NAME=VALUE"));
+                        "write it as NAME=VALUE");
             }
         });
         arguments = Collections.unmodifiableMap(new TreeMap<>(arguments));

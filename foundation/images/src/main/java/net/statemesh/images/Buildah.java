@@ -33,10 +33,8 @@ final class Buildah {
         throw new StateMeshException(
                 ImageErrors.PROGRAM_MISSING,
                 "The folder has to be built, and buildah, which does that, is not installed.",
-                List.of(),
-                List.of(
-                        "apt-get install -y --no-install-recommends buildah",
-                        "--image REF of an image built elsewhere"));
+                "apt-get install -y --no-install-recommends buildah",
+                "--image REF of an image built elsewhere");
     }
 
     /** Returns the output, or throws with its last lines. */

@@ -3,7 +3,6 @@ package net.statemesh.images;
 
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.Sha256;
@@ -16,9 +15,7 @@ public record Digest(String value) {
         if (!SHAPE.matcher(value).matches()) {
             throw new StateMeshException(
                     ImageErrors.INVALID,
-                    "'" + value + "' is not a digest, which is sha256: followed by 64 hexadecimal digits.",
-                    List.of(),
-                    List.of());
+                    "'" + value + "' is not a digest, which is sha256: followed by 64 hexadecimal digits.");
         }
     }
 

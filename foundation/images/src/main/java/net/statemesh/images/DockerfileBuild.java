@@ -98,8 +98,7 @@ public final class DockerfileBuild {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
                     "The Dockerfile '" + options.dockerfile() + "' is not a file in '" + folder + "'.",
-                    List.of(),
-                    List.of("name it relative to that folder"));
+                    "name it relative to that folder");
         }
         Buildah.require();
         return inWorkFolder(

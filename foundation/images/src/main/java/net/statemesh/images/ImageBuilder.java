@@ -73,9 +73,7 @@ public final class ImageBuilder {
         if (name.isEmpty() || name.indexOf('=') >= 0) {
             throw new StateMeshException(
                     ImageErrors.INVALID,
-                    "'" + name + "' cannot be the name of an environment variable: not empty and without '='.",
-                    List.of(),
-                    List.of());
+                    "'" + name + "' cannot be the name of an environment variable: not empty and without '='.");
         }
         environment.put(name, value);
         return this;
@@ -84,8 +82,7 @@ public final class ImageBuilder {
     /** Declares a TCP port that the application listens on, 1 to 65535. */
     public ImageBuilder expose(int port) {
         if (port < 1 || port > 0xFFFF) {
-            throw new StateMeshException(
-                    ImageErrors.INVALID, "port " + port + " is not within 1 to 65535.", List.of(), List.of());
+            throw new StateMeshException(ImageErrors.INVALID, "port " + port + " is not within 1 to 65535.");
         }
         exposedPorts.add(port + "/tcp");
         return this;
@@ -130,8 +127,7 @@ public final class ImageBuilder {
         List<LayerContents> filled =
                 layers.stream().filter(layer -> !layer.isEmpty()).toList();
         if (filled.isEmpty()) {
-            throw new StateMeshException(
-                    ImageErrors.INVALID, "An image needs at least one file.", List.of(), List.of());
+            throw new StateMeshException(ImageErrors.INVALID, "An image needs at least one file.");
         }
         return filled;
     }

@@ -110,7 +110,6 @@ record ImagePull(RegistryHttp http, RegistryExchange exchange, ImageReference re
         return new StateMeshException(
                 ImageErrors.INVALID,
                 "The image " + http.root().getAuthority() + "/" + repository.repository() + " " + problem + ".",
-                List.of(),
-                List.of("use another image"));
+                "use another image");
     }
 }

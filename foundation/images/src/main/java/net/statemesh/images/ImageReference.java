@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.images;
 
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
@@ -38,9 +37,8 @@ public record ImageReference(String repository, String tag) {
     private static StateMeshException invalid(String text) {
         return new StateMeshException(
                 ImageErrors.INVALID,
-                "'" + text + "' is not an image reference. Write repository:tag in lower case, for example web/shop:1.",
-                List.of(),
-                List.of());
+                "'" + text
+                        + "' is not an image reference. Write repository:tag in lower case, for example web/shop:1.");
     }
 
     @Override

@@ -43,8 +43,7 @@ final class LayerContents {
     void file(String path, Path source, int mode) {
         try {
             if (!Files.isRegularFile(source)) {
-                throw new StateMeshException(
-                        ImageErrors.FOLDER, "'" + source + "' is not a regular file.", List.of(), List.of());
+                throw new StateMeshException(ImageErrors.FOLDER, "'" + source + "' is not a regular file.");
             }
             long size = Files.size(source);
             add(normalise(path), new LayerEntry.CopiedFile(source, size, mode & MODE_MASK), size);
@@ -102,8 +101,7 @@ final class LayerContents {
                     ImageErrors.TOO_LARGE,
                     "An image layer may have " + MAX_ENTRIES + " entries and " + (MAX_BYTES >> 20) + " MiB: '" + path
                             + "' is beyond that.",
-                    List.of(),
-                    List.of("leave out what the application does not need"));
+                    "leave out what the application does not need");
         }
     }
 
@@ -124,7 +122,6 @@ final class LayerContents {
     }
 
     private static StateMeshException invalidPath(String path, String why) {
-        return new StateMeshException(
-                ImageErrors.INVALID, "'" + path + "' cannot be a path in an image: " + why + ".", List.of(), List.of());
+        return new StateMeshException(ImageErrors.INVALID, "'" + path + "' cannot be a path in an image: " + why + ".");
     }
 }

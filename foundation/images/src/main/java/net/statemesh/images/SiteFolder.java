@@ -52,7 +52,7 @@ record SiteFolder(SortedMap<String, Page> files) {
     }
 
     private static StateMeshException failure(String sentence, String next) {
-        return new StateMeshException(ImageErrors.FOLDER, sentence, List.of(), List.of(next));
+        return new StateMeshException(ImageErrors.FOLDER, sentence, next);
     }
 
     private static final class Visitor extends SimpleFileVisitor<Path> {

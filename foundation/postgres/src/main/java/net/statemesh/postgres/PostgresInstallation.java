@@ -33,8 +33,7 @@ public final class PostgresInstallation {
                     .orElseThrow(() -> new StateMeshException(
                             PostgresErrors.NOT_INSTALLED,
                             "PostgreSQL " + OLDEST + " or later is not installed.",
-                            List.of(),
-                            List.of("apt-get install postgresql")));
+                            "apt-get install postgresql"));
         }
         int major =
                 Integer.parseInt(Files.readString(data.resolve("PG_VERSION")).strip());

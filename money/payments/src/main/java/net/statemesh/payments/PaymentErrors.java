@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.payments;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -32,6 +31,6 @@ public final class PaymentErrors {
     private PaymentErrors() {}
 
     public static StateMeshException error(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
+        return new StateMeshException(code, sentence, next);
     }
 }

@@ -216,7 +216,7 @@ public final class Agent implements AutoCloseable {
     private NodeWalls walls() {
         NodeWalls opened = walls;
         if (opened == null) {
-            throw new StateMeshException(NodeErrors.NETWORK, "the agent is still starting.", List.of(), List.of());
+            throw new StateMeshException(NodeErrors.NETWORK, "the agent is still starting.");
         }
         return opened;
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.machines;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -21,6 +20,6 @@ public final class VmErrors {
     private VmErrors() {}
 
     public static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
+        return new StateMeshException(code, sentence, next);
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.directory;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -25,7 +24,7 @@ public final class RegionErrors {
     private RegionErrors() {}
 
     public static StateMeshException error(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
+        return new StateMeshException(code, sentence, next);
     }
 
     /** Returns {@code name} if it is a DNS label, or throws {@link #INVALID}. */

@@ -113,8 +113,7 @@ public final class FileSystemAdmin implements AutoCloseable {
             throw new StateMeshException(
                     e.errno() == Errno.ENOENT ? FilesErrors.CONFIG : FilesErrors.MAINTENANCE,
                     "The operation failed: " + e.detail() + ".",
-                    List.of(),
-                    List.of("remove the cause, and repeat the command"));
+                    "remove the cause, and repeat the command");
         } catch (IOException e) {
             throw FilesErrors.unreachable(address, e);
         }

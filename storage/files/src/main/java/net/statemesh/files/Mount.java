@@ -140,8 +140,7 @@ public final class Mount {
             throw new StateMeshException(
                     FilesErrors.BUSY,
                     "A file system is already mounted at " + config.mountPoint() + ".",
-                    List.of(),
-                    List.of("unmount it, or choose another folder"));
+                    "unmount it, or choose another folder");
         }
         Files.createDirectories(config.mountPoint());
         Files.createDirectories(folder.connection());
@@ -243,8 +242,7 @@ public final class Mount {
             throw new StateMeshException(
                     FilesErrors.BUSY,
                     folder.path() + " belongs to another mount, at " + running.mountPoint() + ".",
-                    List.of(),
-                    List.of("unmount that one first"));
+                    "unmount that one first");
         }
         return store(config, access, daemonCommand);
     }

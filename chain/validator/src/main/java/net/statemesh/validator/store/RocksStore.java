@@ -155,10 +155,8 @@ public final class RocksStore implements KeyValueStore {
                         ValidatorErrors.OTHER_FORMAT,
                         "The chain's store '" + folder + "' has format " + format + "; this StateMesh reads format "
                                 + FORMAT + ".",
-                        List.of(),
-                        List.of(
-                                "use the version of StateMesh that wrote it, or a later one",
-                                "configure another folder, and let the node sync the chain again"));
+                        "use the version of StateMesh that wrote it, or a later one",
+                        "configure another folder, and let the node sync the chain again");
             }
         } catch (RocksDBException e) {
             throw unusable(folder, e);

@@ -31,8 +31,7 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
         return caller.orElseThrow(() -> new StateMeshException(
                 BillingErrors.NOT_AUTHENTICATED,
                 "The credentials are missing, expired or revoked.",
-                List.of(),
-                List.of("statemesh login")));
+                "statemesh login"));
     }
 
     private static Optional<Caller> ofToken(String token, KubernetesClient client) {
@@ -101,8 +100,7 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
 
     private void require(boolean allowed, String action, String next) {
         if (!allowed) {
-            throw new StateMeshException(
-                    BillingErrors.FORBIDDEN, "'" + userName() + "' may not " + action + ".", List.of(), List.of(next));
+            throw new StateMeshException(BillingErrors.FORBIDDEN, "'" + userName() + "' may not " + action + ".", next);
         }
     }
 

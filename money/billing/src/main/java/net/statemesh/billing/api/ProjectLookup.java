@@ -47,8 +47,8 @@ record ProjectLookup(Ledger ledger, ZoneView zone, InstantSource clock) {
             throw new StateMeshException(
                     BillingErrors.NOT_FOUND,
                     "The project '" + name + "' was deleted, so its billing cannot be changed.",
-                    List.of(),
-                    List.of("statemesh bill --project " + name, "statemesh projects list"));
+                    "statemesh bill --project " + name,
+                    "statemesh projects list");
         }
         caller.requireOwnerOf(name);
         return found.project();
@@ -80,9 +80,6 @@ record ProjectLookup(Ledger ledger, ZoneView zone, InstantSource clock) {
 
     private static StateMeshException notFound(String name) {
         return new StateMeshException(
-                BillingErrors.NOT_FOUND,
-                "There is no project '" + name + "'.",
-                List.of(),
-                List.of("statemesh projects list"));
+                BillingErrors.NOT_FOUND, "There is no project '" + name + "'.", "statemesh projects list");
     }
 }

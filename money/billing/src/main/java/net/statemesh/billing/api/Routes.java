@@ -221,7 +221,6 @@ public final class Routes {
     }
 
     private static StateMeshException notFound(Request request) {
-        return new StateMeshException(
-                BillingErrors.NOT_FOUND, "The billing API has no " + request + ".", List.of(), List.of());
+        return new StateMeshException(BillingErrors.NOT_FOUND, "The billing API has no " + request + ".");
     }
 }

@@ -168,9 +168,7 @@ public final class Accounting implements AutoCloseable {
             throw new StateMeshException(
                     BillingErrors.LEDGER_DIVERGED,
                     "The ledger has deposits that the chain does not have.",
-                    List.of(),
-                    List.of(
-                            "wait until the chain node has caught up, or restore the ledger and the chain from the same backup"));
+                    "wait until the chain node has caught up, or restore the ledger and the chain from the same backup");
         }
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.billing.escrow;
 
-import java.util.List;
 import java.util.Map;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -38,8 +37,7 @@ record Recovery(Ledger ledger, LeavesFolder copies) {
                         BillingErrors.LEDGER_DIVERGED,
                         "The ledger is behind the chain, and needs the leaves of the last root in "
                                 + copies.fileOf(name) + ".",
-                        List.of(),
-                        List.of("put a copy of the published leaves there")));
+                        "put a copy of the published leaves there"));
     }
 
     private static void adopt(Sql sql, Leaves leaves, long periodEnd) {

@@ -85,8 +85,7 @@ public final class Ledger {
             throw new StateMeshException(
                     BillingErrors.LEDGER_DIVERGED,
                     "The database holds the ledger of the zone " + owner + ", not of " + zone + ".",
-                    List.of(),
-                    List.of("give each zone a database of its own"));
+                    "give each zone a database of its own");
         }
         return new Ledger(database);
     }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
@@ -92,6 +91,6 @@ final class Environment {
     }
 
     static StateMeshException missing(String sentence) {
-        return new StateMeshException(NodeErrors.REFERENCE_MISSING, sentence, List.of(), List.of());
+        return new StateMeshException(NodeErrors.REFERENCE_MISSING, sentence);
     }
 }

@@ -97,9 +97,6 @@ public record PodFields(Pod pod, String podIp, String hostIp, Map<String, Quanti
 
     private static StateMeshException unknown(String field, String value, String accepted) {
         return new StateMeshException(
-                NodeErrors.REFERENCE_MISSING,
-                field + " is '" + value + "'; accepted: " + accepted + ".",
-                List.of(),
-                List.of());
+                NodeErrors.REFERENCE_MISSING, field + " is '" + value + "'; accepted: " + accepted + ".");
     }
 }

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Sysctl;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -73,9 +72,7 @@ public final class SandboxConfigs {
             throw new StateMeshException(
                     NodeErrors.POD_REFUSED,
                     "setHostnameAsFQDN is true and the full name " + full + " has " + full.length()
-                            + " characters; accepted: at most " + MAX_HOST_NAME + ".",
-                    List.of(),
-                    List.of());
+                            + " characters; accepted: at most " + MAX_HOST_NAME + ".");
         }
         return full.isEmpty() ? PodNames.hostname(pod) : full;
     }

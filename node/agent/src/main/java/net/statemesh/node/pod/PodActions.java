@@ -209,10 +209,7 @@ final class PodActions {
 
     private static StateMeshException imageGone(Container container) {
         return new StateMeshException(
-                NodeErrors.RUNTIME,
-                "The image " + container.getImage() + " is no longer on this node.",
-                List.of(),
-                List.of());
+                NodeErrors.RUNTIME, "The image " + container.getImage() + " is no longer on this node.");
     }
 
     private String create(

@@ -166,6 +166,6 @@ final class VolumeFiles {
     }
 
     private static StateMeshException broken(String sentence) {
-        return new StateMeshException(NodeErrors.REFERENCE_MISSING, sentence, List.of(), List.of());
+        return new StateMeshException(NodeErrors.REFERENCE_MISSING, sentence);
     }
 }

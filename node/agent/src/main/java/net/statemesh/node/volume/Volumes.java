@@ -326,10 +326,7 @@ public final class Volumes {
         try {
             if (!Files.exists(wanted)) {
                 throw new StateMeshException(
-                        NodeErrors.REFERENCE_MISSING,
-                        "subPath '" + subPath + "' is not a file in its volume.",
-                        List.of(),
-                        List.of());
+                        NodeErrors.REFERENCE_MISSING, "subPath '" + subPath + "' is not a file in its volume.");
             }
             if (!wanted.toRealPath().startsWith(volume.toRealPath())) {
                 throw refused(subPath);
@@ -344,9 +341,7 @@ public final class Volumes {
     private static StateMeshException refused(String subPath) {
         return new StateMeshException(
                 NodeErrors.POD_REFUSED,
-                "subPath '" + subPath + "' leads out of its volume; give a relative path within it.",
-                List.of(),
-                List.of());
+                "subPath '" + subPath + "' leads out of its volume; give a relative path within it.");
     }
 
     private static Volume named(Pod pod, String name) {
@@ -355,9 +350,7 @@ public final class Volumes {
                 .findFirst()
                 .orElseThrow(() -> new StateMeshException(
                         NodeErrors.REFERENCE_MISSING,
-                        "volumeMounts names the volume '" + name + "', which spec.volumes does not have.",
-                        List.of(),
-                        List.of()));
+                        "volumeMounts names the volume '" + name + "', which spec.volumes does not have."));
     }
 
     private static void setMode(Path path, int mode) {

@@ -76,9 +76,7 @@ public final class Bandwidth {
         }
         throw new StateMeshException(
                 NodeErrors.NETWORK,
-                "the annotation " + annotation + " is '" + text + "': use bits per second from 1k to 1P, such as 10M",
-                List.of(),
-                List.of());
+                "the annotation " + annotation + " is '" + text + "': use bits per second from 1k to 1P, such as 10M");
     }
 
     private static List<String> hold(String link, long bitsPerSecond) {

@@ -3,7 +3,6 @@ package net.statemesh.node.service;
 
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
@@ -41,8 +40,7 @@ public final class ClusterDns implements AutoCloseable {
             throw new StateMeshException(
                     NodeErrors.NETWORK,
                     "cluster DNS cannot listen on " + address + ":" + DnsServer.PORT + ".",
-                    List.of(),
-                    List.of("find the other DNS server with 'ss -lntup', and bind it to specific addresses"));
+                    "find the other DNS server with 'ss -lntup', and bind it to specific addresses");
         }
         return dns;
     }

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.Ipv4Range;
@@ -23,10 +22,7 @@ final class Preconditions {
     static void awaitMeshAddress(Ipv4Range address) {
         if (!holdsWithin(MESH_TIMEOUT, () -> isLocal(address))) {
             throw new StateMeshException(
-                    NodeErrors.NETWORK,
-                    "no interface has the mesh address " + address + ".",
-                    List.of(),
-                    List.of("statemesh mesh status"));
+                    NodeErrors.NETWORK, "no interface has the mesh address " + address + ".", "statemesh mesh status");
         }
     }
 

@@ -3,7 +3,6 @@ package net.statemesh.node.stateful;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.kube.NodeApi;
@@ -32,6 +31,6 @@ public final class StatefulPods {
     }
 
     private static StateMeshException refusal(String sentence) {
-        return new StateMeshException(NodeErrors.NETWORK, sentence, List.of(), List.of());
+        return new StateMeshException(NodeErrors.NETWORK, sentence);
     }
 }

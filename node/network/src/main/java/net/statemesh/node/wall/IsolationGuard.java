@@ -121,8 +121,7 @@ public final class IsolationGuard implements NodeApi.NodesListener, AutoCloseabl
                             .orElse("node " + nodeName
                                     + " cannot enforce network policies and is waiting for the API server"
                                     + " to say which projects it may run."),
-                    List.of(),
-                    List.of("statemesh doctor"));
+                    "statemesh doctor");
         }
     }
 

@@ -121,6 +121,6 @@ public record MeshFolder(Path path) {
                 ? "restore the file, or join the zone again with a new invitation"
                 : "remove the file; the mesh fetches its content from the zone again";
         return new StateMeshException(
-                MeshErrors.BAD_FILE, path.resolve(file) + " cannot be used: " + reason + ".", List.of(), List.of(next));
+                MeshErrors.BAD_FILE, path.resolve(file) + " cannot be used: " + reason + ".", next);
     }
 }

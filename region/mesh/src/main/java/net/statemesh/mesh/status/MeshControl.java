@@ -85,8 +85,7 @@ public record MeshControl(MeshFolder folder) {
                         MeshErrors.UNKNOWN_PEER,
                         "'" + nameOrAddress + "' is not the name, mesh address or pod address of a peer of "
                                 + status.name() + ".",
-                        List.of(),
-                        List.of("statemesh mesh peers")));
+                        "statemesh mesh peers"));
     }
 
     /** Returns the first status that is {@code done}, or the one at the timeout. */

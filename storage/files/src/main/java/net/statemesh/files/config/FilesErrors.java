@@ -49,9 +49,6 @@ public final class FilesErrors {
 
     public static StateMeshException config(String field, Object value, String accepted) {
         return new StateMeshException(
-                CONFIG,
-                field + " is '" + value + "', but must be " + accepted + ".",
-                List.of(),
-                List.of("correct " + field));
+                CONFIG, field + " is '" + value + "', but must be " + accepted + ".", "correct " + field);
     }
 }

@@ -44,10 +44,7 @@ public final class PrivateDatabase {
         parts.keep(LockFile.take(
                 home.resolve("lock"),
                 () -> new StateMeshException(
-                        FilesErrors.SERVICE,
-                        "Another metadata service is using " + home + ".",
-                        List.of(),
-                        List.of("run only one"))));
+                        FilesErrors.SERVICE, "Another metadata service is using " + home + ".", "run only one")));
         PostgresServer server = new PostgresServer(home, FreePorts.one(), "files");
         server.initialize();
         // A kubelet makes a volume group-writable for fsGroup, and PostgreSQL refuses such a folder.

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
@@ -27,15 +26,13 @@ public final class KernelMount {
             throw new StateMeshException(
                     FilesErrors.BUSY,
                     mountPoint + " is in use.",
-                    List.of(),
-                    List.of("stop the processes that `fuser -vm " + mountPoint + "` lists"));
+                    "stop the processes that `fuser -vm " + mountPoint + "` lists");
         }
         if (result < 0) {
             throw new StateMeshException(
                     FilesErrors.MOUNT,
                     mountPoint + " cannot be unmounted: " + Libc.describe(result) + ".",
-                    List.of(),
-                    List.of("run the command as root"));
+                    "run the command as root");
         }
     }
 

@@ -35,8 +35,7 @@ public record Label(int format, int iterations, Bytes salt, Bytes keys) {
             throw new StateMeshException(
                     FilesErrors.PASSPHRASE,
                     "The passphrase is empty.",
-                    List.of(),
-                    List.of("choose a passphrase, and keep it outside the zone"));
+                    "choose a passphrase, and keep it outside the zone");
         }
         Bytes salt = Bytes.random(Sealer.ID_BYTES);
         byte[] plain = Cbor.encode(keys).array();
@@ -83,10 +82,8 @@ public record Label(int format, int iterations, Bytes salt, Bytes keys) {
                 .orElseThrow(() -> new StateMeshException(
                         FilesErrors.PASSPHRASE,
                         "The passphrase does not open the file system in this folder.",
-                        List.of(),
-                        List.of(
-                                "use the passphrase with which it was created",
-                                "or name another folder for a new file system")));
+                        "use the passphrase with which it was created",
+                        "or name another folder for a new file system"));
     }
 
     private static Sealer wrapper(String passphrase, Bytes salt, int iterations) {
