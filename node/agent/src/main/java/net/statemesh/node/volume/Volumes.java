@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.FileTree;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.PodFields;
 import net.statemesh.node.container.References;
@@ -287,15 +287,12 @@ public final class Volumes {
     }
 
     private static void removeFolder(Path folder) {
-        Path volumes = folder.resolve("volumes");
-        if (Files.isDirectory(volumes)) {
-            try (Stream<Path> entries = Files.list(volumes)) {
-                entries.toList().forEach(MemoryDisk::unmount);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        try {
+            FileTree.entries(folder.resolve("volumes")).forEach(MemoryDisk::unmount);
+            FileTree.remove(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        PrivateFiles.removeTree(folder);
     }
 
     private Mount terminationMessage(Container container, int attempt, Pod pod) {
@@ -329,10 +326,7 @@ public final class Volumes {
         try {
             if (!Files.exists(wanted)) {
                 throw new StateMeshException(
-                        NodeErrors.REFERENCE_MISSING,
-                        "subPath '" + subPath + "' is not a file in its volume.",
-                        List.of(),
-                        List.of());
+                        NodeErrors.REFERENCE_MISSING, "subPath '" + subPath + "' is not a file in its volume.");
             }
             if (!wanted.toRealPath().startsWith(volume.toRealPath())) {
                 throw refused(subPath);
@@ -347,9 +341,7 @@ public final class Volumes {
     private static StateMeshException refused(String subPath) {
         return new StateMeshException(
                 NodeErrors.POD_REFUSED,
-                "subPath '" + subPath + "' leads out of its volume; give a relative path within it.",
-                List.of(),
-                List.of());
+                "subPath '" + subPath + "' leads out of its volume; give a relative path within it.");
     }
 
     private static Volume named(Pod pod, String name) {
@@ -358,9 +350,7 @@ public final class Volumes {
                 .findFirst()
                 .orElseThrow(() -> new StateMeshException(
                         NodeErrors.REFERENCE_MISSING,
-                        "volumeMounts names the volume '" + name + "', which spec.volumes does not have.",
-                        List.of(),
-                        List.of()));
+                        "volumeMounts names the volume '" + name + "', which spec.volumes does not have."));
     }
 
     private static void setMode(Path path, int mode) {
