@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Every program that zones run, each in one class. */
+/**
+ * Defines each component in one class. Start with {@link net.statemesh.launcher.program.Programs}, which lists them, and with
+ * {@link net.statemesh.launcher.program.ProcessDefinition}.
+ */
 @NullMarked
 package net.statemesh.launcher.program;
 

@@ -84,6 +84,12 @@ public final class SharedServices implements Services {
                 processes.remove(earlier.name()); // Earlier releases gave it a process of its own.
             }
         }
+        for (Service component : shared) {
+            SharedProcess process = SharedProcess.of(component).orElseThrow();
+            if (!process.isThisProcess()) {
+                processes.alias(component.name(), process.role());
+            }
+        }
         Map<String, Service> started = new LinkedHashMap<>();
         for (Service service : services) {
             Optional<SharedProcess> process = SharedProcess.of(service);
@@ -101,7 +107,6 @@ public final class SharedServices implements Services {
         processes.start(List.copyOf(started.values()));
         for (Service component : shared) {
             SharedProcess process = SharedProcess.of(component).orElseThrow();
-            processes.alias(component.name(), process.role());
             Files.deleteIfExists(folder(process).powerOff(component.name()));
             awaitExit(process, component.name(), record -> !record.version().equals(version(component)));
         }

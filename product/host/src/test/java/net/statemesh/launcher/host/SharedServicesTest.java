@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.service.Services;
 import net.statemesh.cluster.service.SystemdServices;
@@ -27,6 +29,7 @@ class SharedServicesTest {
     Path root;
 
     private final List<String> calls = new ArrayList<>();
+    private final Set<String> loaded = new HashSet<>();
     private Path units;
     private Services systemd;
     private Services services;
@@ -36,7 +39,11 @@ class SharedServicesTest {
         units = Files.createDirectory(root.resolve("units"));
         systemd = new SystemdServices(root, units, command -> {
             calls.add(String.join(" ", command));
-            return new SystemProgram.Result(0, false, "", "");
+            if (command.contains("disable")) {
+                loaded.remove("statemesh-tower.service");
+            }
+            boolean isListed = command.contains("list-units") && loaded.contains(command.getLast());
+            return new SystemProgram.Result(0, false, isListed ? "unit" : "", "");
         });
         services = new SharedServices(systemd, root);
     }
@@ -83,6 +90,34 @@ class SharedServicesTest {
         assertThat(services.installed()).containsExactlyInAnyOrder(shared("mesh"), shared("tower"));
         services.start(services.installed());
         assertThat(systemd.installed()).extracting(Service::name).containsExactly("machine-components");
+    }
+
+    @Test
+    void packagedUnitIsDisabledBeforeItsNameBecomesAnAlias() throws IOException {
+        services.start(List.of(shared("mesh")));
+        loaded.add("statemesh-tower.service");
+        calls.clear();
+
+        services.start(List.of(shared("tower")));
+
+        assertThat(calls)
+                .containsSubsequence("systemctl disable --now statemesh-tower.service", "systemctl daemon-reload")
+                .noneMatch(call -> call.contains(" stop ") || call.contains(" restart "));
+    }
+
+    @Test
+    void processIsStoppedWhileAUnitWithLeftoverProcessesBecomesItsAlias() throws IOException {
+        services.start(List.of(shared("mesh")));
+        loaded.add("statemesh-region.service");
+        calls.clear();
+
+        services.start(List.of(shared("region")));
+
+        assertThat(calls)
+                .containsSubsequence(
+                        "systemctl stop statemesh-machine-components.service",
+                        "systemctl daemon-reload",
+                        "systemctl start statemesh-machine-components.service");
     }
 
     @Test

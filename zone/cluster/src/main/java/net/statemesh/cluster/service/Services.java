@@ -18,7 +18,10 @@ public interface Services {
     /** Terminates a service and uninstalls it. Does nothing for an unknown name. */
     void remove(String name) throws IOException;
 
-    /** Makes {@code name} another name of a service for the manager's own commands, until either of them is removed. */
+    /**
+     * Makes {@code name} another name of a service for the manager's own commands, until either of them is removed. It
+     * may stop the service, so a {@link #start} must follow.
+     */
     default void alias(String name, String service) throws IOException {}
 
     /** Returns the services in the order of their first installation. */

@@ -68,15 +68,28 @@ public final class SystemdServices implements Services {
         installed.remove(name);
     }
 
+    /**
+     * If a loaded unit becomes an alias, the next reload overwrites the service's state with that unit's, and systemd
+     * loses track of the running process (systemd issue 38817). A unit stays loaded while it is enabled, has failed, or
+     * has left processes such as wireguard-go.
+     */
     @Override
     public void alias(String name, String service) throws IOException {
-        Path unit = units.resolve(UnitFile.name(name));
-        if (!Files.exists(unit, LinkOption.NOFOLLOW_LINKS)) {
-            // If the package's unit of this name stayed loaded, the reload could give its state to the service.
-            SystemProgram.Result _ = executable.run(List.of("systemctl", "disable", "--now", UnitFile.name(name)));
-            Files.createSymbolicLink(unit, Path.of(UnitFile.name(service)));
-            run("systemctl", "daemon-reload");
+        String unit = UnitFile.name(name);
+        if (Files.exists(units.resolve(unit), LinkOption.NOFOLLOW_LINKS)) {
+            return;
         }
+        if (isLoaded(unit)) {
+            executable.run(List.of("systemctl", "disable", "--now", unit)); // It fails if the package has no such unit.
+            if (isLoaded(unit)) {
+                stop(service);
+            }
+        }
+        Files.createSymbolicLink(units.resolve(unit), Path.of(UnitFile.name(service)));
+    }
+
+    private boolean isLoaded(String unit) throws IOException {
+        return !run("systemctl", "list-units", "--all", "--no-legend", unit).isEmpty();
     }
 
     /** A unit that the administrator has masked is a link too. */
