@@ -30,6 +30,10 @@
       <artifactId>daemon</artifactId>
     </dependency>
     <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>

@@ -2,7 +2,6 @@
 package net.statemesh.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,10 +15,10 @@ import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Address;
 import net.statemesh.machine.HttpCall;
+import net.statemesh.machine.Json;
 
 /** A blocking, thread-safe JSON-RPC client for one chain node. It trusts the node's responses and does not retry. */
 public final class ChainClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_MILLIS = 5_000;
     private static final int READ_MILLIS = 30_000;
     private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(60);
@@ -49,9 +48,8 @@ public final class ChainClient {
 
     /** Returns the whole response, for callers that decode errors themselves. */
     public JsonNode exchange(String method, Object... params) {
-        ObjectNode request =
-                JSON.createObjectNode().put("jsonrpc", "2.0").put("id", 1).put("method", method);
-        request.set("params", JSON.valueToTree(params));
+        ObjectNode request = Json.object().put("jsonrpc", "2.0").put("id", 1).put("method", method);
+        request.set("params", Json.tree(params));
         return post(request);
     }
 
@@ -94,8 +92,8 @@ public final class ChainClient {
 
     private JsonNode post(ObjectNode request) {
         try (HttpCall call = new HttpCall(URI.create(url), CONNECT_MILLIS, READ_MILLIS)) {
-            call.postJson(JSON.writeValueAsBytes(request));
-            return JSON.readTree(call.body(MAX_RESPONSE_BYTES).readAllBytes());
+            call.postJson(Json.standard().writeValueAsBytes(request));
+            return Json.standard().readTree(call.body(MAX_RESPONSE_BYTES).readAllBytes());
         } catch (IOException | IllegalArgumentException e) {
             throw new StateMeshException(
                     ChainClientErrors.NO_CHAIN,

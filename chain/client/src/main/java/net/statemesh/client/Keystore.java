@@ -4,7 +4,6 @@ package net.statemesh.client;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
+import net.statemesh.machine.Json;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.generators.SCrypt;
@@ -44,11 +44,12 @@ record Keystore(JsonNode document) {
     private static final long HEAP_RESERVE_BYTES = 64 << 20;
     private static final int AES_BYTES = 16;
     private static final HexFormat HEX = HexFormat.of();
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     static Keystore parse(String text) {
         try {
-            JsonNode document = JSON.readTree(text);
+            JsonNode document = Json.standard()
+                    .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text);
             require(document, "version", "3");
             return new Keystore(document);
         } catch (JacksonException _) {
@@ -58,7 +59,7 @@ record Keystore(JsonNode document) {
     }
 
     static Keystore encrypt(SigningKey key, String password, int scryptCost) {
-        ObjectNode document = JSON.createObjectNode()
+        ObjectNode document = Json.object()
                 .put("version", 3)
                 .put("id", UUID.randomUUID().toString())
                 .put("address", HEX.formatHex(key.address().toBytes()));

@@ -4,10 +4,6 @@ package net.statemesh.tower;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -17,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +33,6 @@ public record TowerConfig(
         String node,
         @Nullable String statusListen) {
     private static final Pattern URL = Pattern.compile("https?://[^\\s/]+(/\\S*)?");
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
-            .build();
 
     public TowerConfig {
         check("folder", folder, path -> !path.toString().isEmpty(), "a path");
@@ -63,7 +55,9 @@ public record TowerConfig(
 
     public static TowerConfig read(Path file) {
         try {
-            TowerConfig config = JSON.readValue(Files.readAllBytes(file), TowerConfig.class);
+            TowerConfig config = Json.configuration()
+                    .reader(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
+                    .readValue(Files.readAllBytes(file), TowerConfig.class);
             check("the content of '" + file + "'", config, _ -> true, "a JSON object");
             return config;
         } catch (JacksonException e) {
@@ -76,7 +70,7 @@ public record TowerConfig(
     }
 
     public String toJson() {
-        return JSON.valueToTree(this).toPrettyString();
+        return Json.configuration().valueToTree(this).toPrettyString();
     }
 
     private static <T> void check(String field, @Nullable T value, Predicate<T> isGood, String accepted) {

@@ -3,11 +3,6 @@ package net.statemesh.validator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -15,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.ListenAddress;
 import net.statemesh.validator.gossip.PeerAddress;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +52,6 @@ public record ValidatorConfig(
         @Nullable Path nextValidatorKey) {
     /** Excludes tracing, which re-executes blocks on every request. */
     public static final String DEFAULT_METHODS = "eth,net,web3,rpc,txpool,statemesh";
-
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
-            .build();
 
     public ValidatorConfig {
         if (folder == null || network == null) {
@@ -189,7 +180,7 @@ public record ValidatorConfig(
 
     public static ValidatorConfig read(Path file) {
         try {
-            return JSON.readValue(Files.readAllBytes(file), ValidatorConfig.class);
+            return Json.configuration().readValue(Files.readAllBytes(file), ValidatorConfig.class);
         } catch (JacksonException e) {
             if (e.getCause() instanceof StateMeshException wrong) {
                 throw wrong;
@@ -201,11 +192,7 @@ public record ValidatorConfig(
     }
 
     public String toJson() {
-        try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("a record of plain values is always written", e);
-        }
+        return Json.indented(Json.configuration(), this);
     }
 
     private static StateMeshException wrong(String sentence) {

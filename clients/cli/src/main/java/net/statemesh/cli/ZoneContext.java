@@ -2,7 +2,6 @@
 package net.statemesh.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +16,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,6 @@ public final class ZoneContext {
     public static final String PROJECT_FILE = "project";
 
     private static final String LOGIN = "login";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private final @Nullable Setting data;
@@ -190,7 +189,7 @@ public final class ZoneContext {
 
     /** Makes a zone the current one, and clears the selected project and login. */
     public static void useZone(Path home, Path zoneFolder) {
-        ObjectNode content = JSON.createObjectNode();
+        ObjectNode content = Json.object();
         content.put("current", zoneFolder.toAbsolutePath().normalize().toString());
         write(fileIn(home), content);
     }
@@ -198,7 +197,7 @@ public final class ZoneContext {
     /** Makes a login the current one. The current zone folder stays, for the commands that manage a zone on this machine. */
     public static void useLogin(Path home, Path folder, String project) {
         Path file = fileIn(home);
-        ObjectNode content = read(file) instanceof ObjectNode object ? object : JSON.createObjectNode();
+        ObjectNode content = read(file) instanceof ObjectNode object ? object : Json.object();
         write(file, content.put(LOGIN, folder.toString()).put("project", project));
     }
 
@@ -215,7 +214,7 @@ public final class ZoneContext {
 
     public static void useProject(Path home, String project) {
         Path file = fileIn(home);
-        ObjectNode content = read(file) instanceof ObjectNode object ? object : JSON.createObjectNode();
+        ObjectNode content = read(file) instanceof ObjectNode object ? object : Json.object();
         content.put("project", project);
         write(file, content);
     }
@@ -231,15 +230,15 @@ public final class ZoneContext {
                     file,
                     content instanceof ObjectNode object && object.has(LOGIN)
                             ? object.without("current")
-                            : JSON.createObjectNode());
+                            : Json.object());
         }
     }
 
     private static JsonNode read(Path file) {
         try {
-            return JSON.readTree(Files.readAllBytes(file));
+            return Json.standard().readTree(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            return JSON.createObjectNode();
+            return Json.object();
         } catch (IOException e) {
             throw unreadable(file, e);
         }
@@ -257,7 +256,9 @@ public final class ZoneContext {
     private static void write(Path file, ObjectNode content) {
         try {
             AtomicFile.write(
-                    file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(content), AtomicFile.OWNER_ONLY);
+                    file,
+                    Json.standard().writerWithDefaultPrettyPrinter().writeValueAsBytes(content),
+                    AtomicFile.OWNER_ONLY);
         } catch (IOException e) {
             throw new StateMeshException(
                     CliErrors.CONFIGURATION,

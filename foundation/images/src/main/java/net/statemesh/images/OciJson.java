@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.images;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import net.statemesh.machine.Json;
 
 /**
  * Writes an image's configuration and manifest (OCI image specification 1.0). The field order is fixed, so the bytes
@@ -17,13 +16,12 @@ final class OciJson {
     static final String CONFIG_TYPE = "application/vnd.oci.image.config.v1+json";
     static final String LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+gzip";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int SCHEMA_VERSION = 2;
 
     private OciJson() {}
 
     static byte[] config(ImageBuilder image, List<LayerDescriptor> layers) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = Json.object();
         root.put("created", "1970-01-01T00:00:00Z");
         root.put("architecture", architecture());
         root.put("os", "linux");
@@ -45,27 +43,27 @@ final class OciJson {
         ObjectNode rootfs = root.putObject("rootfs").put("type", "layers");
         ArrayNode diffIds = rootfs.putArray("diff_ids");
         layers.forEach(layer -> diffIds.add(layer.diffId().value()));
-        return bytes(root);
+        return Json.bytes(root);
     }
 
     static byte[] manifest(byte[] config, List<LayerDescriptor> layers) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = Json.object();
         root.put("schemaVersion", SCHEMA_VERSION);
         root.put("mediaType", MANIFEST_TYPE);
         descriptor(root.putObject("config"), CONFIG_TYPE, Digest.of(config), config.length);
         ArrayNode list = root.putArray("layers");
         layers.forEach(layer -> descriptor(list.addObject(), LAYER_TYPE, layer.digest(), layer.sizeBytes()));
-        return bytes(root);
+        return Json.bytes(root);
     }
 
     /** Returns the index of a layout with one image. */
     static byte[] index(byte[] manifest, String tag) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = Json.object();
         root.put("schemaVersion", SCHEMA_VERSION);
         ObjectNode image = root.putArray("manifests").addObject();
         descriptor(image, MANIFEST_TYPE, Digest.of(manifest), manifest.length);
         image.putObject("annotations").put("org.opencontainers.image.ref.name", tag);
-        return bytes(root);
+        return Json.bytes(root);
     }
 
     private static void descriptor(ObjectNode node, String mediaType, Digest digest, long sizeBytes) {
@@ -87,13 +85,5 @@ final class OciJson {
             case "aarch64" -> "arm64";
             default -> name;
         };
-    }
-
-    private static byte[] bytes(ObjectNode node) {
-        try {
-            return JSON.writeValueAsBytes(node);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of strings and numbers is always JSON", e);
-        }
     }
 }

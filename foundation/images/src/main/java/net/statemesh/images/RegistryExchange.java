@@ -2,7 +2,6 @@
 package net.statemesh.images;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 
 /** Sends registry requests with bounded retries. Its errors name the registry, repository and status. */
 final class RegistryExchange {
@@ -25,7 +25,6 @@ final class RegistryExchange {
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_EVIDENCE_CHARS = 500;
     private static final Set<Integer> WORTH_RETRYING = Set.of(429, 500, 502, 503, 504);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RegistryHttp http;
     private final String registry;
@@ -105,7 +104,7 @@ final class RegistryExchange {
 
     static JsonNode json(byte[] body) {
         try {
-            return JSON.readTree(body);
+            return Json.standard().readTree(body);
         } catch (IOException e) {
             throw new StateMeshException(
                     ImageErrors.REGISTRY_REFUSED,
@@ -120,14 +119,9 @@ final class RegistryExchange {
      * Returns the registry's error message (distribution specification, error codes), or else the start of the body.
      */
     private static String evidence(byte[] body) {
-        try {
-            JsonNode error = JSON.readTree(body).path("errors").path(0);
-            if (error.hasNonNull("message")) {
-                return error.path("code").asText() + ": "
-                        + error.path("message").asText();
-            }
-        } catch (IOException e) {
-            // The body is not JSON, so show it unchanged.
+        JsonNode error = Json.treeOrMissing(body).path("errors").path(0);
+        if (error.hasNonNull("message")) {
+            return error.path("code").asText() + ": " + error.path("message").asText();
         }
         String text = new String(body, StandardCharsets.UTF_8);
         return text.length() > MAX_EVIDENCE_CHARS ? text.substring(0, MAX_EVIDENCE_CHARS) : text;

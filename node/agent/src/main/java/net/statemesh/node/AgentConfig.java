@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 import net.statemesh.node.network.ZoneRanges;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +135,7 @@ public record AgentConfig(
 
     public static AgentConfig read(Path file) {
         try {
-            return new ObjectMapper().readValue(file.toFile(), AgentConfig.class);
+            return Json.standard().readValue(file.toFile(), AgentConfig.class);
         } catch (IOException e) {
             if (e.getCause() instanceof StateMeshException known) {
                 throw known;

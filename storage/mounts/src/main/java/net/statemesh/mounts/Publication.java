@@ -2,7 +2,6 @@
 package net.statemesh.mounts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.csi.v1.Csi;
 import net.statemesh.files.config.FileSystemAccess;
+import net.statemesh.machine.Json;
 
 /**
  * A validated request to mount a file system for one pod. The project's owner can write the Secret, so its entries are
@@ -61,7 +61,7 @@ record Publication(
     /** The parser's message is not passed on, because it could quote a key. */
     private static FileSystemAccess access(String json) throws StatusException {
         try {
-            FileSystemAccess access = new ObjectMapper().readValue(json, FileSystemAccess.class);
+            FileSystemAccess access = Json.standard().readValue(json, FileSystemAccess.class);
             if (access != null && access.url() != null && access.s3() != null) {
                 return access;
             }

@@ -2,9 +2,7 @@
 package net.statemesh.anvil;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -29,6 +27,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Fork;
 import net.statemesh.evm.type.Word;
+import net.statemesh.machine.Json;
 
 /** A running anvil on loopback, which mines only when told to. */
 public final class Anvil implements AutoCloseable {
@@ -42,7 +41,6 @@ public final class Anvil implements AutoCloseable {
     private static final String BALANCE_ETHER = "1000000";
     private static final Pattern LISTENING = Pattern.compile("Listening on (127\\.0\\.0\\.1:\\d+)");
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final Process process;
     private final URI address;
@@ -110,19 +108,20 @@ public final class Anvil implements AutoCloseable {
 
     /** The results of calls sent as one batch, in their order. */
     public List<JsonNode> calls(List<Call> calls) throws IOException, InterruptedException {
-        ArrayNode batch = JsonNodeFactory.instance.arrayNode();
+        ArrayNode batch = Json.array();
         for (int i = 0; i < calls.size(); i++) {
             ObjectNode each = batch.addObject();
             each.put("jsonrpc", "2.0").put("id", i).put("method", calls.get(i).method());
-            each.set("params", JSON.valueToTree(calls.get(i).parameters()));
+            each.set("params", Json.tree(calls.get(i).parameters()));
         }
         HttpRequest request = HttpRequest.newBuilder(address)
                 .timeout(REQUEST_TIMEOUT)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(batch)))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(batch)))
                 .build();
-        JsonNode answer = JSON.readTree(
-                http.send(request, HttpResponse.BodyHandlers.ofByteArray()).body());
+        JsonNode answer = Json.standard()
+                .readTree(http.send(request, HttpResponse.BodyHandlers.ofByteArray())
+                        .body());
         JsonNode[] results = new JsonNode[calls.size()];
         for (JsonNode each : answer) {
             int id = each.get("id").asInt();
@@ -163,7 +162,7 @@ public final class Anvil implements AutoCloseable {
         byte[] zipped = Bytes.ofHex(call("anvil_dumpState").asText()).toArray();
         Map<Word, Word> slots = new HashMap<>();
         try (GZIPInputStream dump = new GZIPInputStream(new ByteArrayInputStream(zipped))) {
-            JsonNode accounts = JSON.readTree(dump).get("accounts");
+            JsonNode accounts = Json.standard().readTree(dump).get("accounts");
             for (Map.Entry<String, JsonNode> slot :
                     accounts.path(account.toString()).path("storage").properties()) {
                 Word value = Word.ofHex(slot.getValue().asText());

@@ -83,7 +83,7 @@ class LayersTest {
             Map.entry("csi", List.of()),
             Map.entry("objects", List.of("machine")),
             Map.entry("storage", List.of("block", "csi", "daemon", "identity", "machine")),
-            Map.entry("mounts", List.of("api", "api.error", "csi", "daemon", "files", "s3")),
+            Map.entry("mounts", List.of("api", "api.error", "csi", "daemon", "files", "machine", "s3")),
             Map.entry("volumes", List.of("api", "block", "daemon", "identity", "machine", "s3", "storage")),
             Map.entry("dns", List.of()),
             Map.entry("datapath", List.of("machine")),

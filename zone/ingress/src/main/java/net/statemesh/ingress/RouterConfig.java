@@ -3,18 +3,14 @@ package net.statemesh.ingress;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +48,6 @@ public record RouterConfig(
         List<String> dnsListen,
         @Nullable Endpoint console) {
     static final int MAX_DEFAULT_LOOPS = 4;
-
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            // By default, Jackson writes paths as absolute URLs.
-            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
-            .build();
 
     public RouterConfig {
         publicCaCertificate = required("publicCaCertificate", publicCaCertificate);
@@ -151,7 +141,7 @@ public record RouterConfig(
     /** Reads a file. An invalid one fails with {@code SM-INGRESS-001}. */
     public static RouterConfig read(Path file) {
         try {
-            return JSON.readValue(file.toFile(), RouterConfig.class);
+            return Json.configuration().readValue(file.toFile(), RouterConfig.class);
         } catch (JsonMappingException e) {
             if (e.getCause() instanceof StateMeshException wrong) {
                 throw wrong;
@@ -165,11 +155,7 @@ public record RouterConfig(
     }
 
     public String toJson() {
-        try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("a record of plain values is always written", e);
-        }
+        return Json.indented(Json.configuration(), this);
     }
 
     int loopCount() {

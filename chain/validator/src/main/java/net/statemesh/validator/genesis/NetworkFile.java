@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
@@ -34,6 +33,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.RefusedGenesisException;
+import net.statemesh.machine.Json;
 import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.core.Protocol;
 
@@ -42,7 +42,8 @@ import net.statemesh.validator.core.Protocol;
  * the precision.
  */
 public final class NetworkFile {
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = Json.standard()
+            .rebuild()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -189,22 +190,18 @@ public final class NetworkFile {
     }
 
     public static String toJson(NetworkDescription network) {
-        try {
-            ObjectNode fields = JSON.valueToTree(network);
-            // Releases that know only protocol version 1 reject these fields.
-            if (network.protocolVersion() == Protocol.V1) {
-                fields.remove("protocolVersion");
-            }
-            if (network.code().isEmpty()) {
-                fields.remove("code");
-            }
-            if (network.recoveries().isEmpty()) {
-                fields.remove("recoveries");
-            }
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(fields);
-        } catch (JacksonException e) {
-            throw new IllegalStateException("a record of plain values is always written", e);
+        ObjectNode fields = JSON.valueToTree(network);
+        // Releases that know only protocol version 1 reject these fields.
+        if (network.protocolVersion() == Protocol.V1) {
+            fields.remove("protocolVersion");
         }
+        if (network.code().isEmpty()) {
+            fields.remove("code");
+        }
+        if (network.recoveries().isEmpty()) {
+            fields.remove("recoveries");
+        }
+        return Json.indented(JSON, fields);
     }
 
     private static Address address(String text) {

@@ -2,7 +2,6 @@
 package net.statemesh.validator.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.ledger.Ledger;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
+import net.statemesh.machine.Json;
 import net.statemesh.validator.pool.PoolLimits;
 import net.statemesh.validator.pool.RefusedTransactionException;
 import net.statemesh.validator.pool.TransactionPool;
@@ -29,7 +29,6 @@ final class NodeMethods {
     private static final int MAX_CONTENT = 10_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final Backend backend;
     private final String chainId;
@@ -83,10 +82,10 @@ final class NodeMethods {
             out.set("pending", of(sender, content.pending()));
             return out.set("queued", of(sender, content.queued()));
         });
-        methods.put("statemesh_status", (chain, arguments) -> MAPPER.valueToTree(backend.status()));
+        methods.put("statemesh_status", (chain, arguments) -> Json.tree(backend.status()));
         methods.put("statemesh_getCertificate", (chain, arguments) -> {
             Header block = chain.header(arguments, 0);
-            return block == null ? JSON.nullNode() : MAPPER.valueToTree(backend.certificate(block.number()));
+            return block == null ? JSON.nullNode() : Json.tree(backend.certificate(block.number()));
         });
     }
 

@@ -4,13 +4,14 @@ package net.statemesh.builder.dockerfile;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.PlanText;
 import net.statemesh.images.ImageErrors;
+import net.statemesh.machine.Json;
 
 /**
  * One instruction, before its variables are expanded.
@@ -21,7 +22,7 @@ import net.statemesh.images.ImageErrors;
  */
 public record Instruction(int line, String keyword, List<Flag> flags, String arguments, List<HereDocument> documents) {
     private static final int MAX_SHOWN_CHARS = 200;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader JSON = Json.standard().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     public record Flag(String name, String value) {}
 

@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,6 +25,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.deploy.QuotaCheck;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -101,7 +101,7 @@ abstract class ChangeVerb implements Callable<Integer> {
     }
 
     static ObjectNode object() {
-        return new ObjectMapper().createObjectNode();
+        return Json.object();
     }
 
     @Override

@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +11,7 @@ import net.statemesh.api.Annotations;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.machine.Json;
 
 /**
  * A Kubernetes Event, reduced to the fields that commands display.
@@ -64,7 +64,7 @@ record EventView(String time, String about, String reason, String message, Strin
     }
 
     ObjectNode document() {
-        ObjectNode document = new ObjectMapper().createObjectNode();
+        ObjectNode document = Json.object();
         document.put("time", time).put("about", about).put("reason", reason).put("message", message);
         return document.put("actor", actor).put("count", count).put("warning", warning);
     }

@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -27,6 +26,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Table;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -93,10 +93,8 @@ public final class Explain implements Callable<Integer> {
         List<EventView> events = EventView.of(api, inProject, names::contains);
         JsonNode conditions = object.withArray("/status/conditions");
         if (output.format().isDocument()) {
-            ObjectNode document = new ObjectMapper()
-                    .createObjectNode()
-                    .put("kind", workload.kind().word)
-                    .put("name", workload.name());
+            ObjectNode document =
+                    Json.object().put("kind", workload.kind().word).put("name", workload.name());
             session.console()
                     .result(Documents.text(
                             with(document.set("conditions", conditions), pods, events), output.format()));
@@ -161,7 +159,7 @@ public final class Explain implements Callable<Integer> {
     private static ObjectNode document(
             ApplicationView view, ApplicationStatus status, List<ReplicaReasons> replicas, List<EventView> events) {
         ObjectNode document = view.document();
-        document.set("conditions", new ObjectMapper().valueToTree(status.conditions()));
+        document.set("conditions", Json.tree(status.conditions()));
         return with(document, replicas, events);
     }
 

@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -29,6 +28,7 @@ import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Table;
 import net.statemesh.cli.source.PlanText;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -169,13 +169,12 @@ public final class InfoCommand implements Callable<Integer> {
 
     private static ObjectNode document(
             ApplicationView view, ApplicationStatus status, List<EventView> events, List<ReplicaUsage> usage) {
-        ObjectMapper json = new ObjectMapper();
         ObjectNode document = view.document();
         ImageSource.of(view.object()).ifPresent(source -> document.set("source", source.document()));
         document.set("spec", view.object().path("spec"));
-        document.set("replicaStatuses", json.valueToTree(status.replicaStatuses()));
-        document.set("autoscaled", json.valueToTree(status.autoscaled()));
-        document.set("conditions", json.valueToTree(status.conditions()));
+        document.set("replicaStatuses", Json.tree(status.replicaStatuses()));
+        document.set("autoscaled", Json.tree(status.autoscaled()));
+        document.set("conditions", Json.tree(status.conditions()));
         ArrayNode list = document.putArray("events");
         events.forEach(event -> list.add(event.document()));
         ArrayNode used = document.putArray("usage");

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +10,7 @@ import java.util.Objects;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.placement.PlacementDecision;
 import net.statemesh.cli.output.Ages;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,17 +34,9 @@ record ReplicaReasons(
         return new ReplicaReasons(
                 pod.at("/metadata/name").asText(),
                 pod.at("/spec/nodeName").asText(""),
-                tree(recorded),
+                Json.treeOrMissing(recorded),
                 PlacementDecision.parse(recorded).orElse(null),
                 pod);
-    }
-
-    private static JsonNode tree(String recorded) {
-        try {
-            return recorded.isEmpty() ? MissingNode.getInstance() : new ObjectMapper().readTree(recorded);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
     }
 
     List<String> lines(Instant now) {

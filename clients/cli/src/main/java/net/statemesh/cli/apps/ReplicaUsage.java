@@ -2,7 +2,6 @@
 package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.machine.Json;
 
 /**
  * The resource usage and limits of a replica, summed over its containers.
@@ -144,8 +144,7 @@ record ReplicaUsage(
     }
 
     ObjectNode document() {
-        ObjectNode document = new ObjectMapper()
-                .createObjectNode()
+        ObjectNode document = Json.object()
                 .put("replica", replica)
                 .put("cpuMillis", cpuMillis)
                 .put("cpuLimitMillis", cpuLimitMillis)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
@@ -14,6 +13,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.Words;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +62,7 @@ public final class Scale extends ChangeVerb {
         // In a merge patch, null removes the fields that are no longer wanted.
         ObjectNode fields = object();
         application.object().at("/spec/autoscaling").fieldNames().forEachRemaining(fields::putNull);
-        fields.setAll(new ObjectMapper().<ObjectNode>valueToTree(wanted));
+        fields.setAll(Json.<ObjectNode>tree(wanted));
         return object().set("autoscaling", fields);
     }
 

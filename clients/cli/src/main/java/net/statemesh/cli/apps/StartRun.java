@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
@@ -27,6 +26,7 @@ import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.deploy.SpecChange;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -130,7 +130,7 @@ public final class StartRun implements Callable<Integer> {
                 false,
                 null,
                 null);
-        return Runs.manifest(of).set("spec", new ObjectMapper().valueToTree(spec));
+        return Runs.manifest(of).set("spec", Json.tree(spec));
     }
 
     private static @Nullable Quantity amount(String flag, @Nullable String text) {

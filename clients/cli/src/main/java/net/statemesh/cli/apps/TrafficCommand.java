@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +14,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -69,7 +69,7 @@ public final class TrafficCommand implements Callable<Integer> {
                                     Listing.Column.of("LAST", each -> Ages.since(each.last(), now)),
                                     Listing.Column.of("WHY", Refused::why)),
                             Refused::client,
-                            new ObjectMapper()::valueToTree)
+                            Json::tree)
                     .print(
                             refused,
                             output.format(),

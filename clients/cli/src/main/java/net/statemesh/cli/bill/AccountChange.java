@@ -4,7 +4,6 @@ package net.statemesh.cli.bill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.util.List;
@@ -27,6 +26,7 @@ import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.SignedText;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +81,7 @@ abstract class AccountChange implements Callable<Integer> {
         if (!before.path("deleted").asBoolean() && !isConfirmed(billing, new ProjectFunds(before), body)) {
             return 1;
         }
-        JsonNode changed = billing.post(account + path, new ObjectMapper().valueToTree(body));
+        JsonNode changed = billing.post(account + path, Json.tree(body));
         if (changed.path("repeated").asBoolean()) {
             session.console().progress("A credit with this ID was granted before, so nothing was added.");
         }

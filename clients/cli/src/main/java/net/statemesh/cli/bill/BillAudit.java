@@ -2,7 +2,6 @@
 package net.statemesh.cli.bill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.evm.type.Address;
+import net.statemesh.machine.Json;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.rating.Audit;
 import net.statemesh.metering.rating.ChargeLine;
@@ -30,7 +30,6 @@ import net.statemesh.payments.tree.Leaves;
  * and routers, and the fee, are trusted.
  */
 final class BillAudit {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_DIFFERENCES = 10;
 
     private final String project;
@@ -55,7 +54,7 @@ final class BillAudit {
 
     /** Throws unless the period's lines follow from its evidence, and its payments do not exceed its charges. */
     void checkPeriod(JsonNode period) {
-        List<Evidence> evidence = List.of(JSON.convertValue(period.path("evidence"), Evidence[].class));
+        List<Evidence> evidence = List.of(Json.standard().convertValue(period.path("evidence"), Evidence[].class));
         long from = seconds(period, "from");
         long to = seconds(period, "to");
         Rounding rounding = period.path("hourlyRounding").asBoolean() ? Rounding.of(from, to) : Rounding.DOWN;

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.bill;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.Prices;
+import net.statemesh.machine.Json;
 
 /** A line of a statement, as the billing API returns it. */
 record StatementLine(
@@ -24,11 +23,8 @@ record StatementLine(
         long chargeMicros,
         long feeMicros,
         long paidMicros) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     static List<StatementLine> in(JsonNode statement) {
-        return List.of(JSON.convertValue(statement.path("lines"), StatementLine[].class));
+        return List.of(Json.tolerant().convertValue(statement.path("lines"), StatementLine[].class));
     }
 
     /** Adds up the lines that have the same key, in the order of their first appearance. */

@@ -2,7 +2,6 @@
 package net.statemesh.cli.bill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.PostedRoot;
 import net.statemesh.payments.contract.Pot;
@@ -126,7 +126,7 @@ final class VerifyBill implements Callable<Integer> {
     private void print(Result result) {
         Console console = session.console();
         if (output.format().isDocument()) {
-            console.result(Documents.text(new ObjectMapper().valueToTree(result), output.format()));
+            console.result(Documents.text(Json.tree(result), output.format()));
             return;
         }
         if (result.periods() == 0) {

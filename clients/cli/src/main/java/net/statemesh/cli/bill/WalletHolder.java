@@ -2,7 +2,6 @@
 package net.statemesh.cli.bill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,10 +13,10 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.client.SignedText;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.machine.Json;
 
 /** The requests that a wallet signs. They need no role in a project. */
 record WalletHolder(BillingApi billing, SigningKey key) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SIGNATURE_LIFE = Duration.ofMinutes(15);
 
     JsonNode statement(String query) {
@@ -55,7 +54,7 @@ record WalletHolder(BillingApi billing, SigningKey key) {
     private JsonNode post(String path, String field, String value, String message) {
         return billing.post(
                 "/v1/wallets/" + key.address() + path,
-                JSON.valueToTree(Map.of(field, value, "signature", SignedText.sign(key, message))));
+                Json.tree(Map.of(field, value, "signature", SignedText.sign(key, message))));
     }
 
     private String zone() {

@@ -23,6 +23,7 @@ import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -199,8 +200,7 @@ final class BucketKeys extends BucketVerb {
     private void change(ProjectBuckets buckets, Function<BucketView, Stream<BucketKey>> keys) {
         BucketView changed = buckets.change(
                 name,
-                (bucket, spec) -> spec.set(
-                        "keys", BucketView.JSON.valueToTree(keys.apply(bucket).toList())));
+                (bucket, spec) -> spec.set("keys", Json.tree(keys.apply(bucket).toList())));
         BucketView bucket = inForce(buckets, changed, wait);
         if (wait.wanted() && bucket.hasReason(Reason.IN_USE, Reason.POLICY_KEY_MISSING)) {
             session.console().progress("  ! " + bucket.message());
@@ -214,7 +214,7 @@ final class BucketKeys extends BucketVerb {
                 Column.of("PERMISSION", key -> BucketView.word(key.permission())),
                 Column.of("ACCESS KEY ID", BucketStatus.Key::accessKeyId),
                 Column.of("SECRET", BucketStatus.Key::secret));
-        new Listing<>(columns, BucketStatus.Key::name, BucketView.JSON::valueToTree)
+        new Listing<>(columns, BucketStatus.Key::name, Json::tree)
                 .print(bucket.status().keys(), output.format(), console, "No keys are in force.");
     }
 

@@ -2,7 +2,6 @@
 package net.statemesh.cli.buckets;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -12,22 +11,21 @@ import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.machine.Json;
 
 /** A Bucket as the API server returned it. */
 record BucketView(JsonNode document) {
-    static final ObjectMapper JSON = new ObjectMapper();
-
     String name() {
         return document.at("/metadata/name").asText();
     }
 
     BucketSpec spec() {
-        return JSON.convertValue(document.path("spec"), BucketSpec.class);
+        return Json.standard().convertValue(document.path("spec"), BucketSpec.class);
     }
 
     BucketStatus status() {
         return document.has("status")
-                ? JSON.convertValue(document.path("status"), BucketStatus.class)
+                ? Json.standard().convertValue(document.path("status"), BucketStatus.class)
                 : BucketStatus.NEW;
     }
 

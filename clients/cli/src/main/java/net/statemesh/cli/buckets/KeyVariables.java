@@ -15,13 +15,14 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
+import net.statemesh.machine.Json;
 
 /** Prints the environment variables with which a client outside the zone uses a key. */
 record KeyVariables(Session session, ProjectBuckets buckets) {
     void print(BucketView bucket, String key, Format format) {
         Map<String, String> variables = read(bucket, ProjectBuckets.key(bucket, key));
         if (format.isDocument()) {
-            session.console().result(Documents.text(BucketView.JSON.valueToTree(variables), format));
+            session.console().result(Documents.text(Json.tree(variables), format));
         } else {
             variables.forEach((name, value) ->
                     session.console().result("export " + name + "='" + value.replace("'", "'\\''") + "'"));

@@ -19,6 +19,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.text.Nearest;
+import net.statemesh.machine.Json;
 
 /** The buckets of a project, through the API. */
 public record ProjectBuckets(ApiClient api, String project) {
@@ -67,10 +68,8 @@ public record ProjectBuckets(ApiClient api, String project) {
     }
 
     BucketView create(String name, ObjectNode spec) {
-        ObjectNode bucket = BucketView.JSON
-                .createObjectNode()
-                .put("apiVersion", ApiGroup.API_VERSION)
-                .put("kind", "Bucket");
+        ObjectNode bucket =
+                Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "Bucket");
         bucket.putObject("metadata").put("name", name);
         return new BucketView(api.create(path(), bucket.set("spec", spec)));
     }
@@ -81,7 +80,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     BucketView change(String name, BiConsumer<BucketView, ObjectNode> change) {
         return Conflicts.retry(() -> {
             BucketView current = find(name);
-            ObjectNode patch = BucketView.JSON.createObjectNode();
+            ObjectNode patch = Json.object();
             patch.putObject("metadata")
                     .set("resourceVersion", current.document().at("/metadata/resourceVersion"));
             change.accept(current, patch.putObject("spec"));
@@ -91,7 +90,7 @@ public record ProjectBuckets(ApiClient api, String project) {
 
     /** Asks the master for a new status, because the last one can be seconds old. */
     void requestRefresh(String name) {
-        ObjectNode patch = BucketView.JSON.createObjectNode();
+        ObjectNode patch = Json.object();
         patch.withObject("/metadata/annotations")
                 .put(Bucket.REFRESH, UUID.randomUUID().toString());
         api.mergePatch(path(name), patch);
@@ -100,7 +99,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     /** Tells the zone not to keep the key's present credentials for the sake of mounts. */
     void markLeaked(String name, String key) {
         String path = ApiPaths.secrets(project) + "/" + BucketSecret.name(name, key);
-        ObjectNode patch = BucketView.JSON.createObjectNode();
+        ObjectNode patch = Json.object();
         patch.putObject("metadata").putObject("annotations").put(BucketSecret.LEAKED, "true");
         api.find(path).ifPresent(_ -> api.mergePatch(path, patch));
     }

@@ -3,6 +3,7 @@ package net.statemesh.cli.buckets;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.cli.volumes.TypedSize;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -33,7 +34,7 @@ final class SettingFlags {
 
     /** Returns a merge patch of the spec. */
     ObjectNode patch() {
-        ObjectNode spec = BucketView.JSON.createObjectNode();
+        ObjectNode spec = Json.object();
         if (quota != null) {
             spec.put(
                     "quota",

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +13,7 @@ import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.TowerRegistry;
+import net.statemesh.machine.Json;
 import net.statemesh.payments.evm.Chain;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -100,7 +100,7 @@ public final class ChainOption {
     private static String ofZone(Path folder) {
         Path file = folder.resolve("chain.json");
         try {
-            String known = new ObjectMapper()
+            String known = Json.standard()
                     .readTree(Files.readAllBytes(file))
                     .path("rpc")
                     .asText();

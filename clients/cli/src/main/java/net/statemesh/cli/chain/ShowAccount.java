@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.List;
@@ -15,6 +14,7 @@ import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
 import net.statemesh.contracts.AddressChecksum;
 import net.statemesh.evm.type.Address;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +53,7 @@ final class ShowAccount implements Callable<Integer> {
         BigInteger nonce = client.number("eth_getTransactionCount", chosen, "latest");
         int codeBytes = (client.call("eth_getCode", chosen, "latest").asText().length() - 2) / 2;
         if (output.format().isDocument()) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
+            ObjectNode document = Json.object();
             document.put("address", chosen).put("balanceWei", wei.toString());
             document.put("nonce", nonce.longValue()).put("codeBytes", codeBytes);
             session.console().result(Documents.text(document, output.format()));

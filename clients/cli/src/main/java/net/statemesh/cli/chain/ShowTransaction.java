@@ -2,7 +2,6 @@
 package net.statemesh.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,6 +13,7 @@ import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -58,7 +58,7 @@ final class ShowTransaction implements Callable<Integer> {
 
     static void show(Session session, Format format, JsonNode transaction, JsonNode receipt) {
         if (format.isDocument()) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
+            ObjectNode document = Json.object();
             document.set("transaction", transaction);
             document.set("receipt", receipt);
             session.console().result(Documents.text(document, format));

@@ -2,7 +2,6 @@
 package net.statemesh.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.ChainClient;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,7 +35,7 @@ final class Status implements Callable<Integer> {
     public Integer call() {
         ChainClient client = chain.client(session);
         JsonNode status = client.call("statemesh_status");
-        ObjectNode document = new ObjectMapper().createObjectNode().put("rpc", client.url());
+        ObjectNode document = Json.object().put("rpc", client.url());
         status.properties().forEach(field -> document.set(field.getKey(), field.getValue()));
         if (output.format().isDocument()) {
             session.console().result(Documents.text(document, output.format()));

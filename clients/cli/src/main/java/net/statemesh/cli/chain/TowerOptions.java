@@ -2,7 +2,6 @@
 package net.statemesh.cli.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.evm.type.Address;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -154,7 +154,7 @@ final class TowerOptions {
 
     private static JsonNode read(Path file) {
         try {
-            return new ObjectMapper().readTree(Files.readAllBytes(file));
+            return Json.standard().readTree(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new StateMeshException(
                     ChainErrors.NO_CHAIN,

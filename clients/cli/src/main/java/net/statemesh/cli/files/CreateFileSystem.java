@@ -21,6 +21,7 @@ import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.cli.volumes.BucketOptions;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,12 +92,10 @@ final class CreateFileSystem extends FilesVerb {
         if (!keys.isEmpty()) {
             fileSystems.storeKeys(name, keys);
         }
-        ObjectNode resource = FileSystemView.JSON
-                .createObjectNode()
-                .put("apiVersion", ApiGroup.API_VERSION)
-                .put("kind", "FileSystem");
+        ObjectNode resource =
+                Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "FileSystem");
         resource.putObject("metadata").put("name", name);
-        resource.set("spec", FileSystemView.JSON.valueToTree(spec));
+        resource.set("spec", Json.tree(spec));
         FileSystemView created = settled(fileSystems, fileSystems.api().create(fileSystems.path(), resource), console);
         Optional<StateMeshException> refusal = hadVolume && created.isReady() && bucket != null && !existingObjects
                 ? probe(fileSystems)
@@ -218,7 +217,7 @@ final class CreateFileSystem extends FilesVerb {
                     List.of(present.state()),
                     List.of("choose another name", "statemesh files info " + name));
         }
-        ObjectNode patch = FileSystemView.JSON.createObjectNode();
+        ObjectNode patch = Json.object();
         patch.putObject("spec").put("rebuild", true);
         return finish(
                 settled(fileSystems, fileSystems.api().mergePatch(fileSystems.path(name), patch), console), console);

@@ -2,27 +2,25 @@
 package net.statemesh.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Quantity;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.files.FileSystemStatus;
+import net.statemesh.machine.Json;
 
 /** A FileSystem as the API returned it. */
 public record FileSystemView(JsonNode document) {
-    static final ObjectMapper JSON = new ObjectMapper();
-
     public String name() {
         return document.at("/metadata/name").asText();
     }
 
     public FileSystemSpec spec() {
-        return JSON.convertValue(document.path("spec"), FileSystemSpec.class);
+        return Json.standard().convertValue(document.path("spec"), FileSystemSpec.class);
     }
 
     FileSystemStatus status() {
         return document.has("status")
-                ? JSON.convertValue(document.get("status"), FileSystemStatus.class)
+                ? Json.standard().convertValue(document.get("status"), FileSystemStatus.class)
                 : FileSystemStatus.NEW;
     }
 

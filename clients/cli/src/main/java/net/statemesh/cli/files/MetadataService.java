@@ -4,9 +4,7 @@ package net.statemesh.cli.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
@@ -15,6 +13,7 @@ import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.ServicePod;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.RemoteCommand;
+import net.statemesh.machine.Json;
 
 /** Runs administrative commands in the pod of a metadata service, which reaches the bucket and has its keys. */
 record MetadataService(ProjectFileSystems fileSystems, String name) {
@@ -33,7 +32,7 @@ record MetadataService(ProjectFileSystems fileSystems, String name) {
         try (RemoteCommand command = RemoteCommand.start(fileSystems.api(), call, out, err)) {
             exitCode = command.exitCode();
         }
-        JsonNode result = parse(out);
+        JsonNode result = Json.treeOrMissing(out.toByteArray());
         if (result.has("code")) {
             throw new StateMeshException(
                     new ErrorCode(result.path("code").asText(), ErrorKind.USER),
@@ -64,14 +63,6 @@ record MetadataService(ProjectFileSystems fileSystems, String name) {
                 "The metadata service of '" + name + "' " + what + ".",
                 evidence,
                 List.of("statemesh logs " + FileSystemNames.service(name)));
-    }
-
-    private static JsonNode parse(ByteArrayOutputStream out) {
-        try {
-            return FileSystemView.JSON.readTree(out.toByteArray());
-        } catch (IOException _) {
-            return MissingNode.getInstance();
-        }
     }
 
     static List<String> texts(JsonNode array) {

@@ -30,6 +30,7 @@ import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.machine.Json;
 
 /** The file systems of a project, through the API. Deletions do not check for {@link #users}; callers must. */
 public record ProjectFileSystems(ApiClient api, String project) {
@@ -103,8 +104,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     /** Creates the Secret with the passphrase and the bucket keys, or changes some of its entries. */
     void storeKeys(String name, Map<String, String> entries) {
         String secretName = FileSystemNames.keysSecret(name);
-        ObjectNode secret =
-                FileSystemView.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         secret.putObject("metadata").put("name", secretName).putObject("labels").put(FileSystemNames.LABEL, name);
         entries.forEach((key, value) ->
                 secret.withObjectProperty("data").put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
@@ -135,7 +135,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
 
     void destroyZoneBucket(String name) {
         if (zoneBucket(name).isPresent()) {
-            ObjectNode patch = FileSystemView.JSON.createObjectNode();
+            ObjectNode patch = Json.object();
             patch.putObject("spec").put("deleteObjects", true);
             api.mergePatch(bucketPath(name), patch);
             api.delete(bucketPath(name));

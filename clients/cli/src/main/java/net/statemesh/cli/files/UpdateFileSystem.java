@@ -13,6 +13,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.BucketOptions;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,10 +58,7 @@ final class UpdateFileSystem extends FilesVerb {
                     "--metadata-size is " + spec.metadataSize() + ": the accepted value is at least "
                             + before.metadataSizeOrDefault() + ", because a volume cannot shrink.");
         }
-        ObjectNode change = FileSystemView.JSON
-                .createObjectNode()
-                .putPOJO("size", spec.size())
-                .putPOJO("metadataSize", spec.metadataSize());
+        ObjectNode change = Json.object().putPOJO("size", spec.size()).putPOJO("metadataSize", spec.metadataSize());
         FileSystemView result = keys ? replaceKeys(fileSystems, spec, change) : apply(fileSystems, change);
         console.done("updated  file system " + name);
         if (keys) {
@@ -88,9 +86,7 @@ final class UpdateFileSystem extends FilesVerb {
     private FileSystemView patch(ProjectFileSystems fileSystems, ObjectNode change) {
         return new FileSystemView(fileSystems
                 .api()
-                .mergePatch(
-                        fileSystems.path(name),
-                        FileSystemView.JSON.createObjectNode().set("spec", change)));
+                .mergePatch(fileSystems.path(name), Json.object().set("spec", change)));
     }
 
     /**
@@ -118,7 +114,7 @@ final class UpdateFileSystem extends FilesVerb {
             return result;
         } catch (StateMeshException e) {
             if (!e.code().equals(FileSystemErrors.TIMEOUT)) {
-                patch(fileSystems, store(fileSystems, previous, FileSystemView.JSON.createObjectNode()));
+                patch(fileSystems, store(fileSystems, previous, Json.object()));
                 session.console().progress("  ! The previous key of '" + name + "' is restored.");
             }
             throw e;

@@ -2,7 +2,6 @@
 package net.statemesh.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.Table;
+import net.statemesh.machine.Json;
 
 /**
  * Prints the event history of one application, workload or node.
@@ -32,7 +32,7 @@ public record HistoryView(String name, JsonNode history) {
     }
 
     public static HistoryView empty(String name) {
-        return new HistoryView(name, new ObjectMapper().createObjectNode());
+        return new HistoryView(name, Json.object());
     }
 
     public void print(Console console, Format format) {
@@ -84,7 +84,7 @@ public record HistoryView(String name, JsonNode history) {
     }
 
     ObjectNode document() {
-        ObjectNode document = new ObjectMapper().createObjectNode();
+        ObjectNode document = Json.object();
         document.put("name", name);
         ArrayNode entries = document.putArray("entries");
         history.at("/spec/entries").forEach(entry -> {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.nodes;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
@@ -10,6 +9,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -38,7 +38,7 @@ abstract class NodeVerb implements Callable<Integer> {
     }
 
     static ObjectNode object() {
-        return new ObjectMapper().createObjectNode();
+        return Json.object();
     }
 
     @Override

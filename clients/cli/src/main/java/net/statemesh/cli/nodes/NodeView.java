@@ -2,7 +2,6 @@
 package net.statemesh.cli.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.ApiWord;
 import net.statemesh.api.ConditionTypes;
@@ -10,6 +9,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
+import net.statemesh.machine.Json;
 
 /** The fields of a Node that commands display. */
 record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
@@ -81,7 +81,7 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
     }
 
     ObjectNode document() {
-        ObjectNode document = new ObjectMapper().createObjectNode();
+        ObjectNode document = Json.object();
         document.put("name", name)
                 .put("status", status())
                 .put("class", nodeClass())

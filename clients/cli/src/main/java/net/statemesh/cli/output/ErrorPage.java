@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.output;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 
 /** Formats an error with its code, message, evidence and next steps. */
 public final class ErrorPage {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RED = "\u001B[31m";
     private static final String BOLD = "\u001B[1m";
     private static final String PLAIN = "\u001B[0m";
@@ -33,7 +31,7 @@ public final class ErrorPage {
 
     /** Returns the JSON form: {@code {"error":{"code","message","evidence","next","exitCode"}}}. */
     public static String json(StateMeshException problem) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = Json.object();
         ObjectNode error = root.putObject("error");
         error.put("code", problem.code().code());
         error.put("message", problem.sentence());
@@ -42,10 +40,6 @@ public final class ErrorPage {
         ArrayNode next = error.putArray("next");
         problem.next().forEach(next::add);
         error.put("exitCode", problem.code().kind().exitCode());
-        try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of strings and numbers is always JSON", e);
-        }
+        return Json.indented(root);
     }
 }

@@ -2,10 +2,10 @@
 package net.statemesh.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.List;
 import java.util.function.Function;
+import net.statemesh.machine.Json;
 
 /** Prints a list of items in any {@link Format}. */
 public final class Listing<T> {
@@ -34,7 +34,7 @@ public final class Listing<T> {
     public void print(List<T> items, Format format, Console console, String nothing) {
         switch (format) {
             case JSON, YAML -> {
-                ArrayNode array = new ObjectMapper().createArrayNode();
+                ArrayNode array = Json.array();
                 items.forEach(item -> array.add(document.apply(item)));
                 console.result(Documents.text(array, format));
             }

@@ -2,7 +2,6 @@
 package net.statemesh.cli.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.Schema;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,9 +113,7 @@ public final class CreateProject implements Callable<Integer> {
             Optional<JsonNode> before = api.find(ApiPaths.project(name));
             boolean there = before.isPresent();
             JsonNode written = there && !onlyNew
-                    ? api.mergePatch(
-                            ApiPaths.project(name),
-                            new ObjectMapper().createObjectNode().set("spec", manifest.get("spec")))
+                    ? api.mergePatch(ApiPaths.project(name), Json.object().set("spec", manifest.get("spec")))
                     : api.create(ApiPaths.projects(), manifest);
             if (wait.wanted()) {
                 written = new ProjectWait(api).ready(name, wait.timeout());
@@ -146,7 +144,7 @@ public final class CreateProject implements Callable<Integer> {
     }
 
     private ObjectNode manifest() {
-        ObjectNode manifest = new ObjectMapper().createObjectNode();
+        ObjectNode manifest = Json.object();
         manifest.put("apiVersion", ApiGroup.API_VERSION).put("kind", "Project");
         manifest.putObject("metadata").put("name", name);
         ObjectNode spec = manifest.putObject("spec");
@@ -159,7 +157,7 @@ public final class CreateProject implements Callable<Integer> {
         if (owner != null) {
             spec.put("owner", owner);
         }
-        ObjectNode quota = new ObjectMapper().createObjectNode();
+        ObjectNode quota = Json.object();
         if (cpu != null) {
             quota.put("cpu", cpu);
         }
@@ -192,7 +190,7 @@ public final class CreateProject implements Callable<Integer> {
         wrong.addAll(Schema.ofProjects().check(manifest.get("spec")));
         if (wrong.isEmpty()) {
             wrong.addAll(
-                    ProjectValidation.check(new ObjectMapper().convertValue(manifest.get("spec"), ProjectSpec.class)));
+                    ProjectValidation.check(Json.standard().convertValue(manifest.get("spec"), ProjectSpec.class)));
         }
         if (!wrong.isEmpty()) {
             throw new StateMeshException(

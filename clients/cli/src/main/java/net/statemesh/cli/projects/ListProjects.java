@@ -2,7 +2,6 @@
 package net.statemesh.cli.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -68,7 +68,7 @@ public final class ListProjects implements Callable<Integer> {
     }
 
     static ObjectNode document(JsonNode project) {
-        ObjectNode document = new ObjectMapper().createObjectNode();
+        ObjectNode document = Json.object();
         document.put("name", name(project));
         document.put("phase", text(project, "/status/phase", "Pending"));
         document.put("profile", text(project, "/spec/profile", "CLOUD"));
@@ -81,7 +81,7 @@ public final class ListProjects implements Callable<Integer> {
     }
 
     private static JsonNode orEmpty(JsonNode node) {
-        return node.isObject() ? node : new ObjectMapper().createObjectNode();
+        return node.isObject() ? node : Json.object();
     }
 
     private static String usage(JsonNode project, String what) {

@@ -2,7 +2,7 @@
 package net.statemesh.cli.regions;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +20,11 @@ import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.yaml.YamlTree;
 import net.statemesh.directory.RegionErrors;
+import net.statemesh.machine.Json;
 
 /** The zones that this user has credentials for: logins, local zones, and the other zones of a local region. It reads only files. */
 public final class KnownZones {
     private static final String ADMINISTRATOR = "admin";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A folder with credentials for one zone. Several folders can have the same zone name. */
     public record Known(String name, String user, Path folder, boolean login, boolean current) {}
@@ -128,9 +128,9 @@ public final class KnownZones {
 
     private static JsonNode json(Path file) {
         try {
-            return JSON.readTree(file.toFile());
+            return Json.standard().readTree(file.toFile());
         } catch (IOException _) {
-            return JSON.missingNode();
+            return MissingNode.getInstance();
         }
     }
 

@@ -2,7 +2,6 @@
 package net.statemesh.cli.regions;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +17,13 @@ import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code peers list}. Only administrators see the allowed zones. */
 @Command(mixinStandardHelpOptions = true)
 final class ListPeers implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Session session;
 
     @Mixin
@@ -52,9 +50,10 @@ final class ListPeers implements Callable<Integer> {
                     + "/configmaps?fieldSelector=" + ApiPaths.encode("metadata.name=" + RegionNames.PEERS)));
             api.find(ZoneMembership.peersPath(project.name(session))).ifPresent(maps::add);
             for (JsonNode map : maps) {
-                JsonNode statuses = JSON.readTree(map.at("/metadata/annotations")
-                        .path(RegionNames.PEER_STATUS)
-                        .asText("{}"));
+                JsonNode statuses = Json.standard()
+                        .readTree(map.at("/metadata/annotations")
+                                .path(RegionNames.PEER_STATUS)
+                                .asText("{}"));
                 map.path("data")
                         .fieldNames()
                         .forEachRemaining(key -> rows.add(new Row(
@@ -75,7 +74,7 @@ final class ListPeers implements Callable<Integer> {
                                     Column.of("DOMAIN", row -> row.sharesDomain ? "shared" : "-"),
                                     Column.of("REASON", Row::reason)),
                             Row::peer,
-                            JSON::valueToTree)
+                            Json::tree)
                     .print(
                             rows,
                             output.format() == Format.TABLE ? Format.WIDE : output.format(),

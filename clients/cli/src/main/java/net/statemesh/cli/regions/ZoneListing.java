@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.regions;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.InstantSource;
@@ -18,6 +17,7 @@ import net.statemesh.directory.ZoneEntry;
 import net.statemesh.directory.ZoneReport;
 import net.statemesh.directory.ZoneView;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 
 /** The zones of the directory as a table and as documents. */
 final class ZoneListing {
@@ -56,8 +56,6 @@ final class ZoneListing {
             ZoneView::name,
             ZoneListing::document);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private ZoneListing() {}
 
     static List<ZoneView> survey(List<ZoneEntry> zones) {
@@ -76,7 +74,7 @@ final class ZoneListing {
     }
 
     static ObjectNode document(ZoneView zone) {
-        ObjectNode document = JSON.createObjectNode()
+        ObjectNode document = Json.object()
                 .put("name", zone.name())
                 .put("region", zone.entry().region())
                 .put("status", zone.status().toString())
@@ -84,8 +82,7 @@ final class ZoneListing {
                 .put("problem", zone.problem());
         zone.entry().ranges().stream().map(Ipv4Range::toString).forEach(document.putArray("ranges")::add);
         zone.report().ifPresent(report -> {
-            document.set(
-                    "capacity", JSON.<ObjectNode>valueToTree(report.capacity()).without("largestFree"));
+            document.set("capacity", Json.<ObjectNode>tree(report.capacity()).without("largestFree"));
             report.peers().forEach(document.putArray("peers")::add);
             ObjectNode prices = document.putObject("prices");
             report.priceList().nanos().keySet().stream()

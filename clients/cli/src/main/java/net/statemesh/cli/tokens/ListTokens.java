@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.tokens;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,6 +11,7 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -40,7 +40,7 @@ public final class ListTokens implements Callable<Integer> {
                                     Column.of("AGE", token -> Ages.since(token.created(), Instant.now())),
                                     Column.of("EXPIRES", Tokens.Known::expires)),
                             Tokens.Known::name,
-                            new ObjectMapper()::valueToTree)
+                            Json::tree)
                     .print(
                             new Tokens(api, project.name(session)).all(),
                             output.format(),

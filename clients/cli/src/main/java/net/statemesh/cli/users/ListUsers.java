@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.users;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +10,7 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -40,7 +40,7 @@ public final class ListUsers implements Callable<Integer> {
                                     Column.of("AGE", user -> Ages.since(user.created(), Instant.now())),
                                     Column.of("EXPIRES", Users.User::expires)),
                             Users.User::name,
-                            new ObjectMapper()::valueToTree)
+                            Json::tree)
                     .print(
                             new Users(api).all(),
                             output.format(),

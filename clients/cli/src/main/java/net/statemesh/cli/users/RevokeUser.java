@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.users;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.access.UserNames;
@@ -12,6 +11,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.text.Nearest;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -59,7 +59,7 @@ public final class RevokeUser implements Callable<Integer> {
                                 + project);
             }
             if (output.format().isDocument()) {
-                session.console().result(Documents.text(new ObjectMapper().valueToTree(user), output.format()));
+                session.console().result(Documents.text(Json.tree(user), output.format()));
             }
         }
         return 0;

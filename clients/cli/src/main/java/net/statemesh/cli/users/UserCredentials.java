@@ -2,7 +2,6 @@
 package net.statemesh.cli.users;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +14,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +39,6 @@ record UserCredentials(
     /** Includes the format's version. Secret scanners can search for it. */
     private static final String PREFIX = "statemesh_user1_";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Ignores white space, which mail programs insert. No error repeats any part of the text. */
     static UserCredentials read(String text) {
         String word = text.replaceAll("[\\s\\uFEFF]", "");
@@ -52,8 +50,8 @@ record UserCredentials(
         }
         UserCredentials read;
         try {
-            read = JSON.readValue(
-                    Base64.getUrlDecoder().decode(word.substring(PREFIX.length())), UserCredentials.class);
+            read = Json.standard()
+                    .readValue(Base64.getUrlDecoder().decode(word.substring(PREFIX.length())), UserCredentials.class);
         } catch (IOException | IllegalArgumentException _) {
             throw unreadable("it is truncated or damaged");
         }
@@ -82,7 +80,7 @@ record UserCredentials(
     }
 
     String text() {
-        byte[] json = JSON.valueToTree(this).toString().getBytes(StandardCharsets.UTF_8);
+        byte[] json = Json.tree(this).toString().getBytes(StandardCharsets.UTF_8);
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 
@@ -92,10 +90,8 @@ record UserCredentials(
 
     /** A kubeconfig file, in JSON, that kubectl and Helm can use too. */
     String kubeconfig(String namespace) {
-        ObjectNode file = JSON.createObjectNode()
-                .put("apiVersion", "v1")
-                .put("kind", "Config")
-                .put("current-context", zone);
+        ObjectNode file =
+                Json.object().put("apiVersion", "v1").put("kind", "Config").put("current-context", zone);
         ObjectNode cluster =
                 file.putArray("clusters").addObject().put("name", zone).putObject("cluster");
         cluster.put("server", server.toString());

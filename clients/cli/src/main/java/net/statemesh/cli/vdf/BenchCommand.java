@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vdf;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import net.statemesh.vdf.Backend;
 import net.statemesh.vdf.Discriminant;
 import net.statemesh.vdf.Evaluation;
@@ -70,7 +70,7 @@ final class BenchCommand implements Callable<Integer> {
                 .map(backend -> measure(discriminant, backend))
                 .toList();
         if (output.format() == Format.JSON) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
+            ObjectNode document = Json.object();
             document.put("discriminantBits", bits);
             document.put("fastest", Backend.fastest().name());
             ArrayNode list = document.putArray("backends");

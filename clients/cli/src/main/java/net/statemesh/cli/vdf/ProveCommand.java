@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vdf;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.ErrorPage;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import net.statemesh.vdf.Backend;
 import net.statemesh.vdf.Evaluation;
 import net.statemesh.vdf.Statement;
@@ -121,7 +121,7 @@ final class ProveCommand implements Callable<Integer> {
 
     private void show(Statement statement, byte[] proof, double seconds, Backend used) {
         if (output.format() == Format.JSON) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
+            ObjectNode document = Json.object();
             document.put("proof", out.toString());
             document.put("bytes", proof.length);
             document.put("squarings", statement.squarings());

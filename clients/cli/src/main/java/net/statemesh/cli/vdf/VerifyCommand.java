@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vdf;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.machine.Json;
 import net.statemesh.vdf.Backend;
 import net.statemesh.vdf.ClassGroup;
 import net.statemesh.vdf.Statement;
@@ -67,7 +67,7 @@ final class VerifyCommand implements Callable<Integer> {
 
     private void show(Statement statement, Backend used, double millis) {
         if (output.format() == Format.JSON) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
+            ObjectNode document = Json.object();
             document.put("valid", true);
             document.put("backend", used.name());
             document.put("milliseconds", millis);

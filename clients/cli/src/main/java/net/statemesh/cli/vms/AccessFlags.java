@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Option;
 
@@ -67,10 +68,8 @@ final class AccessFlags {
                 .filter(protocol ->
                         parts[0].matches("\\d{1,5}") && (parts.length == 1 || protocol.equalsIgnoreCase(parts[1])))
                 .findFirst()
-                .map(protocol -> VmView.JSON
-                        .createObjectNode()
-                        .put("port", Integer.parseInt(parts[0]))
-                        .put("protocol", protocol))
+                .map(protocol ->
+                        Json.object().put("port", Integer.parseInt(parts[0])).put("protocol", protocol))
                 .orElseThrow(() -> VmErrors.of(
                         CliErrors.USAGE,
                         flag + " is '" + typed + "': the accepted value is a port number, optionally followed by /"

@@ -20,6 +20,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.VolumeView;
 import net.statemesh.images.ImageBuilder;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import net.statemesh.machines.input.DiskImage;
 import net.statemesh.machines.input.UserData;
@@ -85,11 +86,11 @@ final class CreateVm extends VmChange {
         Optional<Path> file = localImage();
         String repository = machines.project() + "/" + name;
         ObjectNode document = spec(file.isPresent() ? repository : image);
-        machines.checkNew(name, VmView.JSON.convertValue(document, VmSpec.class));
+        machines.checkNew(name, Json.standard().convertValue(document, VmSpec.class));
         KeptDisks kept = machines.keptDisks(name, sizes.volumes(), console);
         useKeptDisks(kept, document, console);
         existingVolumes = kept.volumes().stream().map(VolumeView::name).toList();
-        VmSpec spec = VmView.JSON.convertValue(document, VmSpec.class);
+        VmSpec spec = Json.standard().convertValue(document, VmSpec.class);
         machines.validate(name, spec);
         new VmCost(machines, console)
                 .admitNew(
@@ -137,10 +138,10 @@ final class CreateVm extends VmChange {
 
     private ObjectNode spec(@Nullable String source) {
         boolean isTiny = VmImage.TINY.equals(source);
-        ObjectNode spec = VmView.JSON.createObjectNode().put("memory", isTiny ? "256Mi" : "1Gi");
+        ObjectNode spec = Json.object().put("memory", isTiny ? "256Mi" : "1Gi");
         spec.putArray("disks").addObject().put("name", KeptDisks.ROOT).put("size", isTiny ? "256Mi" : "10Gi");
         if (source != null) {
-            spec.set("image", VmView.JSON.valueToTree(new VmImage(source, checksum, pullSecret)));
+            spec.set("image", Json.tree(new VmImage(source, checksum, pullSecret)));
         }
         if (emulation != null) {
             spec.put("allowEmulation", emulation);
@@ -174,8 +175,7 @@ final class CreateVm extends VmChange {
 
     /** The machine owns the Secret, so they are deleted together. */
     private void storeUserData(ProjectVms machines, VmView machine, byte[] data) {
-        ObjectNode secret =
-                VmView.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         secret.putObject("metadata")
                 .put("name", machine.document().at("/spec/userData/name").asText())
                 .putArray("ownerReferences")

@@ -13,6 +13,7 @@ import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.machine.Json;
 
 /**
  * How a machine last used a volume. It is an annotation of the Volume, which outlives the machine and the claim. For
@@ -41,7 +42,7 @@ record DiskRecord(
             text = volume.claim().at("/metadata/annotations").path(ANNOTATION);
         }
         try {
-            return Optional.<DiskRecord>ofNullable(VmView.JSON
+            return Optional.<DiskRecord>ofNullable(Json.standard()
                             .readerFor(DiskRecord.class)
                             .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
                             .readValue(text.asText("null")))
@@ -75,10 +76,10 @@ record DiskRecord(
     }
 
     ObjectNode asPatch() {
-        ObjectNode patch = VmView.JSON.createObjectNode();
+        ObjectNode patch = Json.object();
         patch.putObject("metadata")
                 .putObject("annotations")
-                .put(ANNOTATION, VmView.JSON.valueToTree(this).toString());
+                .put(ANNOTATION, Json.tree(this).toString());
         return patch;
     }
 }

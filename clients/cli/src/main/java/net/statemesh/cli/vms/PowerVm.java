@@ -5,6 +5,7 @@ import java.time.Instant;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
+import net.statemesh.machine.Json;
 
 /** {@code vms stop}, {@code vms start} and {@code vms restart}. */
 final class PowerVm extends VmChange {
@@ -26,7 +27,8 @@ final class PowerVm extends VmChange {
         return finish(machines, machines.change(name, (current, spec) -> {
             spec.put("stopped", action == Action.STOP);
             if (action != Action.STOP && current.spec().stopped()) {
-                new VmCost(machines, console).admitChange(current.spec(), VmView.JSON.convertValue(spec, VmSpec.class));
+                new VmCost(machines, console)
+                        .admitChange(current.spec(), Json.standard().convertValue(spec, VmSpec.class));
             }
             if (action == Action.RESTART) {
                 spec.put("restartNonce", Instant.now().toString());

@@ -32,6 +32,7 @@ import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.cli.volumes.VolumeView;
 import net.statemesh.daemon.Retry;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 
 /**
@@ -148,10 +149,8 @@ record ProjectVms(ApiClient api, String project) {
     }
 
     VmView create(String name, JsonNode spec) {
-        ObjectNode machine = VmView.JSON
-                .createObjectNode()
-                .put("apiVersion", ApiGroup.API_VERSION)
-                .put("kind", "VirtualMachine");
+        ObjectNode machine =
+                Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "VirtualMachine");
         machine.putObject("metadata").put("name", name);
         return new VmView(api.create(path(), machine.set("spec", spec)));
     }
@@ -162,7 +161,7 @@ record ProjectVms(ApiClient api, String project) {
             VmView current = find(name);
             ObjectNode spec = current.copyOfSpec();
             change.accept(current, spec);
-            ObjectNode patch = VmView.JSON.createObjectNode().set("spec", spec);
+            ObjectNode patch = Json.object().set("spec", spec);
             patch.putObject("metadata")
                     .set("resourceVersion", current.document().at("/metadata/resourceVersion"));
             return new VmView(api.mergePatch(path(name), patch));

@@ -7,6 +7,7 @@ import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ final class ResizeVm extends VmChange {
         return finish(machines, machines.change(name, (current, spec) -> {
             sizes.applyTo(spec);
             kept.attach(spec, current.spec().disks().size());
-            VmSpec wanted = VmView.JSON.convertValue(spec, VmSpec.class);
+            VmSpec wanted = Json.standard().convertValue(spec, VmSpec.class);
             machines.validate(name, wanted);
             List<VmDisk> disks = current.spec().disks();
             for (int i = 0; i < disks.size(); i++) {

@@ -14,6 +14,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.VolumeSnapshots;
 import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -89,7 +90,7 @@ final class RestoreVm extends VmChange {
         ObjectNode spec = original.copyOfSpec().remove(List.of("image", "userData", "stopped", "restartNonce"));
         spec.withArrayProperty("entrypoints").removeIf(entrypoint -> entrypoint.has("host"));
         spec.path("disks").forEach(disk -> ((ObjectNode) disk).remove("volume"));
-        machines.checkNew(target, VmView.JSON.convertValue(spec, VmSpec.class));
+        machines.checkNew(target, Json.standard().convertValue(spec, VmSpec.class));
         KeptDisks kept = machines.keptDisks(target, Map.of(), session.console());
         original.spec().disks().forEach(disk -> kept.requireUnused(disk.name()));
         attach(spec, restore(machines, sources, target));

@@ -8,6 +8,7 @@ import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.VolumeSnapshots;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Parameters;
 
@@ -50,6 +51,6 @@ final class SnapshotVm extends VmChange {
             machine.claims().forEach(claim -> snapshots.awaitTaken(claim, snapshot, wait.timeout()));
             console.done("took a snapshot; to return to it: statemesh vms restore " + name + " " + snapshot);
         }
-        return print(snapshot, VmView.JSON.createObjectNode().put("name", name).put("snapshot", snapshot));
+        return print(snapshot, Json.object().put("name", name).put("snapshot", snapshot));
     }
 }

@@ -2,16 +2,14 @@
 package net.statemesh.cli.vms;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.vm.VmStatus;
+import net.statemesh.machine.Json;
 
 /** A VirtualMachine as the API returned it. */
 record VmView(JsonNode document) {
-    static final ObjectMapper JSON = new ObjectMapper();
-
     String name() {
         return document.at("/metadata/name").asText();
     }
@@ -21,7 +19,7 @@ record VmView(JsonNode document) {
     }
 
     VmSpec spec() {
-        return JSON.convertValue(document.path("spec"), VmSpec.class);
+        return Json.standard().convertValue(document.path("spec"), VmSpec.class);
     }
 
     ObjectNode copyOfSpec() {
@@ -29,7 +27,9 @@ record VmView(JsonNode document) {
     }
 
     VmStatus status() {
-        return document.has("status") ? JSON.convertValue(document.path("status"), VmStatus.class) : VmStatus.NEW;
+        return document.has("status")
+                ? Json.standard().convertValue(document.path("status"), VmStatus.class)
+                : VmStatus.NEW;
     }
 
     /** Whether the status describes the current spec. */
@@ -39,7 +39,7 @@ record VmView(JsonNode document) {
     }
 
     String phase() {
-        return JSON.convertValue(status().phase(), String.class);
+        return Json.standard().convertValue(status().phase(), String.class);
     }
 
     String state() {

@@ -19,6 +19,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.images.ImageBuilder;
 import net.statemesh.images.ImageReference;
 import net.statemesh.images.WorkFolder;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import net.statemesh.machines.image.HostPackages;
 import net.statemesh.machines.image.RunnerImage;
@@ -46,7 +47,7 @@ record ZoneSetup(Session session, ApiClient api) {
                 ? settings().allowEmulation()
                 : Zone.isEmbedded(api) || Zone.settings(api).domain().endsWith(".localhost");
         boolean emulation = Objects.requireNonNullElse(allowEmulation, current);
-        ObjectNode patch = VmView.JSON.createObjectNode();
+        ObjectNode patch = Json.object();
         try (WorkFolder work = WorkFolder.create()) {
             patch.putObject("data")
                     .put(

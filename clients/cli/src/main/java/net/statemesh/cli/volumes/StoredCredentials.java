@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,12 +13,10 @@ import java.util.function.Predicate;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.machine.Json;
 
 /** One of the two Secrets in which a project stores bucket credentials; see {@link BackupAccess}. */
 record StoredCredentials(ProjectVolumes volumes, String secret) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     static StoredCredentials ofBackups(ProjectVolumes volumes) {
         return new StoredCredentials(volumes, BackupAccess.SECRET);
     }
@@ -37,8 +32,8 @@ record StoredCredentials(ProjectVolumes volumes, String secret) {
         try {
             return entry.isEmpty()
                     ? Optional.empty()
-                    : Optional.ofNullable(JSON.readValue(
-                            Base64.getDecoder().decode(entry.get().asText()), BackupAccess.class));
+                    : Optional.ofNullable(Json.tolerant()
+                            .readValue(Base64.getDecoder().decode(entry.get().asText()), BackupAccess.class));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -46,8 +41,8 @@ record StoredCredentials(ProjectVolumes volumes, String secret) {
 
     void put(String key, BackupAccess access) {
         createIfMissing();
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("data").put(key, JSON.valueToTree(access).toString().getBytes(StandardCharsets.UTF_8));
+        ObjectNode patch = Json.object();
+        patch.putObject("data").put(key, Json.tree(access).toString().getBytes(StandardCharsets.UTF_8));
         volumes.api().mergePatch(path(), patch);
     }
 
@@ -58,7 +53,7 @@ record StoredCredentials(ProjectVolumes volumes, String secret) {
                 .filter(isUnwanted)
                 .toList();
         if (!keys.isEmpty()) {
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ObjectNode patch = Json.object();
             keys.forEach(patch.putObject("data")::putNull);
             volumes.api().mergePatch(path(), patch);
         }
@@ -68,8 +63,7 @@ record StoredCredentials(ProjectVolumes volumes, String secret) {
         if (volumes.api().find(path()).isPresent()) {
             return;
         }
-        ObjectNode empty =
-                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Secret");
+        ObjectNode empty = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         empty.putObject("metadata").put("name", secret);
         try {
             volumes.api().create(ApiPaths.secrets(volumes.project()), empty);

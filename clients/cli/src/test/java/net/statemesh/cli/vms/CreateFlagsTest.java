@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,6 @@ class CreateFlagsTest {
     })
     void errorOfASizeStatesItsOwnLimits(String flag, String range) {
         SizeFlags flags = CommandLine.populateCommand(new SizeFlags(), flag);
-        assertThatThrownBy(() -> flags.applyTo(VmView.JSON.createObjectNode())).hasMessageContaining(range);
+        assertThatThrownBy(() -> flags.applyTo(Json.object())).hasMessageContaining(range);
     }
 }

@@ -8,12 +8,13 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
 
 class VmCostTest {
     @Test
     void machineIsPricedWithItsRunnerAndVolumes() throws IOException {
-        VmSpec spec = VmView.JSON.readValue("""
+        VmSpec spec = Json.standard().readValue("""
                 {"cpus": 2, "memory": "1Gi", "disks": [{"name": "root", "size": "10Gi"}]}
                 """, VmSpec.class);
 

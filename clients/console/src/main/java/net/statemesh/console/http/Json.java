@@ -10,7 +10,7 @@ import net.statemesh.api.access.LoginErrors;
 
 /** Reads the JSON of requests and builds that of responses. */
 public final class Json {
-    public static final ObjectMapper MAPPER = new ObjectMapper();
+    public static final ObjectMapper MAPPER = net.statemesh.machine.Json.standard();
 
     private Json() {}
 

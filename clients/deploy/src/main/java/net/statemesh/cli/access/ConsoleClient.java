@@ -4,7 +4,7 @@ package net.statemesh.cli.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +25,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ClientTls;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * @param authorityPem a CA to trust in addition to the system's
  */
 public record ConsoleClient(URI url, Optional<String> authorityPem) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CONNECT_MILLIS = 10_000;
     private static final int RESPONSE_MILLIS = 40_000;
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -76,7 +76,7 @@ public record ConsoleClient(URI url, Optional<String> authorityPem) {
     }
 
     public JsonNode call(String method, String path, @Nullable String token) {
-        return call(method, path, token, JSON.missingNode());
+        return call(method, path, token, MissingNode.getInstance());
     }
 
     private SSLSocket connect(Socket plain) throws IOException, GeneralSecurityException {
@@ -104,7 +104,7 @@ public record ConsoleClient(URI url, Optional<String> authorityPem) {
         int status = Integer.parseInt(parts.group(1));
         JsonNode document;
         try {
-            document = JSON.readTree(parts.group(2));
+            document = Json.standard().readTree(parts.group(2));
         } catch (IOException _) {
             throw unreachable("it returned status " + status + " without JSON");
         }

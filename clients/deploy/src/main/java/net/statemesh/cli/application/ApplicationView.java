@@ -2,13 +2,13 @@
 package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
+import net.statemesh.machine.Json;
 
 /**
  * The fields of an application that commands display. They are read from the JSON tree, because binding the whole
@@ -92,7 +92,7 @@ public record ApplicationView(
     }
 
     public ObjectNode document() {
-        ObjectNode document = new ObjectMapper().createObjectNode();
+        ObjectNode document = Json.object();
         document.put("name", name);
         document.put("project", project);
         document.put("id", id);

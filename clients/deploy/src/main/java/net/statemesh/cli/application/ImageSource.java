@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.machine.Json;
 
 /**
  * The Git source of an image. An application records these by image, so that the answer stays right after a rollback or
@@ -27,8 +26,6 @@ public record ImageSource(
     /** Kubernetes allows 256 KiB for all annotations of an object. */
     static final int MAX_RECORDED_CHARS = 16 << 10;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Returns the source of the image that an application's first container has now. */
     public static Optional<ImageSource> of(JsonNode application) {
         String image = application.at("/spec/containers/0/image").asText();
@@ -37,7 +34,7 @@ public record ImageSource(
 
     /** Returns the value of the annotation with this source first. The oldest sources give way to the limits. */
     public String addedTo(JsonNode application) {
-        ArrayNode all = JSON.createArrayNode().add(document());
+        ArrayNode all = Json.array().add(document());
         recorded(application)
                 .filter(each -> !each.image.equals(image))
                 .limit(MAX_RECORDED - 1)
@@ -49,8 +46,7 @@ public record ImageSource(
     }
 
     public ObjectNode document() {
-        ObjectNode document =
-                JSON.createObjectNode().put("image", image).put("git", git).put("commit", commit);
+        ObjectNode document = Json.object().put("image", image).put("git", git).put("commit", commit);
         buildVariables.forEach(document.putArray("buildVariables")::add);
         exposedPorts.forEach(document.putArray("exposedPorts")::add);
         return document;
@@ -61,11 +57,8 @@ public record ImageSource(
                 .at("/metadata/annotations")
                 .path(Annotations.SOURCES)
                 .asText();
-        try {
-            return JSON.readTree(text).valueStream().filter(JsonNode::isObject).map(ImageSource::read);
-        } catch (JsonProcessingException _) {
-            return Stream.empty(); // A malformed annotation must not block the deploy that replaces it.
-        }
+        // A malformed annotation must not block the deploy that replaces it.
+        return Json.treeOrMissing(text).valueStream().filter(JsonNode::isObject).map(ImageSource::read);
     }
 
     private static ImageSource read(JsonNode entry) {

@@ -2,7 +2,6 @@
 package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReleaseStatus;
+import net.statemesh.machine.Json;
 
 /**
  * The fields of a release that commands display.
@@ -20,8 +20,6 @@ import net.statemesh.api.application.ReleaseStatus;
  */
 public record ReleaseView(
         long number, ReleaseStatus status, ApplicationSpec template, List<String> changes, String by, String created) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Returns the releases, newest first. */
     public static List<ReleaseView> all(List<JsonNode> objects) {
         List<JsonNode> sorted = objects.stream()
@@ -75,7 +73,7 @@ public record ReleaseView(
     }
 
     public ObjectNode document() {
-        ObjectNode document = JSON.createObjectNode();
+        ObjectNode document = Json.object();
         document.put("number", number)
                 .put("state", Words.of(status.state()))
                 .put("image", image())
@@ -84,9 +82,9 @@ public record ReleaseView(
         if (status.servedAt() != null) {
             document.put("served", status.servedAt());
         }
-        document.set("changes", JSON.valueToTree(changes));
+        document.set("changes", Json.tree(changes));
         if (status.failure() != null) {
-            document.set("failure", JSON.valueToTree(status.failure()));
+            document.set("failure", Json.tree(status.failure()));
         }
         document.set("spec", Statuses.tree(template));
         return document;

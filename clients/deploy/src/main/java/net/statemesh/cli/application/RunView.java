@@ -2,11 +2,11 @@
 package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import net.statemesh.api.run.RunSpec;
 import net.statemesh.api.run.RunStatus;
+import net.statemesh.machine.Json;
 
 /** The fields of a run that commands display. */
 public record RunView(String name, String created, RunSpec spec, RunStatus status) {
@@ -32,14 +32,13 @@ public record RunView(String name, String created, RunSpec spec, RunStatus statu
 
     /** Returns the run as JSON, without its variables, which may be secret. */
     public ObjectNode document() {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode document = json.createObjectNode()
+        ObjectNode document = Json.object()
                 .put("name", name)
                 .put("application", spec.application())
                 .put("image", spec.image())
                 .put("cause", spec.cause())
                 .put("created", created);
         spec.command().forEach(document.putArray("command")::add);
-        return document.setAll(json.<ObjectNode>valueToTree(status));
+        return document.setAll(Json.<ObjectNode>tree(status));
     }
 }

@@ -3,18 +3,16 @@ package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.machine.Json;
 
 /** Binds the JSON trees of specs and statuses to their Java types. */
 public final class Statuses {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private Statuses() {}
 
     public static ApplicationStatus status(JsonNode object) {
@@ -39,12 +37,12 @@ public final class Statuses {
     }
 
     public static JsonNode tree(ApplicationSpec spec) {
-        return JSON.valueToTree(spec);
+        return Json.tree(spec);
     }
 
     public static <T> T bind(JsonNode node, Class<T> type) {
         try {
-            return JSON.treeToValue(node, type);
+            return Json.standard().treeToValue(node, type);
         } catch (JsonProcessingException e) {
             throw new StateMeshException(
                     ClientErrors.SERVER,

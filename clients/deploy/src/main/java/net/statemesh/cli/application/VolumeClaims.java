@@ -2,7 +2,6 @@
 package net.statemesh.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.application.Mounts;
@@ -12,6 +11,7 @@ import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.machine.Json;
 
 /** Relates the applications of a project to the volumes that they claim. */
 public record VolumeClaims(ApiClient api, String project) {
@@ -66,7 +66,7 @@ public record VolumeClaims(ApiClient api, String project) {
         return application
                 .at("/spec/volumes")
                 .valueStream()
-                .map(volume -> new ObjectMapper()
+                .map(volume -> Json.standard()
                         .convertValue(volume, Mounts.Volume.class)
                         .claim(application.at("/metadata/name").asText()))
                 .toList();

@@ -2,7 +2,6 @@
 package net.statemesh.cli.billing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -25,6 +24,7 @@ import net.statemesh.cli.client.ClientTls;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.client.ChainClientErrors;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 import net.statemesh.payments.evm.Chain;
 
 /**
@@ -32,7 +32,6 @@ import net.statemesh.payments.evm.Chain;
  * is thread-safe. Each instance has its own HTTP client, which the caller must close.
  */
 public final class BillingApi implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_RESPONSE_BYTES = 128 << 20;
@@ -118,7 +117,7 @@ public final class BillingApi implements AutoCloseable {
 
     private JsonNode exchange(String path, Map<String, Object> request) {
         try {
-            return post(path, JSON.valueToTree(request));
+            return post(path, Json.tree(request));
         } catch (StateMeshException e) {
             // This code tells the sender of a transaction that it may still succeed.
             throw e.code().equals(BillingErrors.UNAVAILABLE)
@@ -136,7 +135,7 @@ public final class BillingApi implements AutoCloseable {
         try {
             HttpResponse<byte[]> response =
                     http.streaming().send(request.build(), BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
-            JsonNode body = JSON.readTree(response.body());
+            JsonNode body = Json.standard().readTree(response.body());
             if (response.statusCode() >= 400) {
                 throw refusal(response.statusCode(), body);
             }

@@ -2,8 +2,6 @@
 package net.statemesh.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -24,6 +22,7 @@ import javax.net.ssl.SSLParameters;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 
 /**
  * A client for one Kubernetes API server and one identity. Objects are JSON trees, and every failure is a
@@ -31,7 +30,6 @@ import net.statemesh.machine.BoundedHttpClient;
  * credentials are fixed at construction. Closing it aborts open requests and watches.
  */
 public final class ApiClient implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Generous, because it includes the CLI's own warm-up, which takes seconds on a busy machine. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
@@ -88,7 +86,7 @@ public final class ApiClient implements AutoCloseable {
     /** Returns an object, or empty if it does not exist. An unknown path is an error. */
     public Optional<JsonNode> find(String path) {
         HttpResponse<byte[]> response = send(request(path).GET());
-        JsonNode body = tree(response.body());
+        JsonNode body = Json.treeOrMissing(response.body());
         if (response.statusCode() == 404 && body.path("details").has("name")) {
             return Optional.empty();
         }
@@ -100,7 +98,7 @@ public final class ApiClient implements AutoCloseable {
         HttpResponse<byte[]> response = send(request(path).GET());
         return response.statusCode() == 404
                 ? Optional.empty()
-                : Optional.of(checked(response, tree(response.body()), path));
+                : Optional.of(checked(response, Json.treeOrMissing(response.body()), path));
     }
 
     /** Returns all items of a collection, reading it page by page. */
@@ -116,7 +114,7 @@ public final class ApiClient implements AutoCloseable {
                 items.clear(); // The continue token expired. Read the list unpaged, as kubectl does.
                 list = get(path);
             } else {
-                list = checked(response, tree(response.body()), page);
+                list = checked(response, Json.treeOrMissing(response.body()), page);
             }
             list.path("items").forEach(items::add);
             from = list.at("/metadata/continue").asText("");
@@ -186,7 +184,8 @@ public final class ApiClient implements AutoCloseable {
                             BodyHandlers.ofInputStream());
             if (response.statusCode() >= 400) {
                 try (InputStream body = response.body()) {
-                    throw ApiFailures.of(response.statusCode(), tree(body.readNBytes(MAX_RESPONSE_BYTES)), path, who);
+                    throw ApiFailures.of(
+                            response.statusCode(), Json.treeOrMissing(body.readNBytes(MAX_RESPONSE_BYTES)), path, who);
                 }
             }
             return response.body();
@@ -209,7 +208,7 @@ public final class ApiClient implements AutoCloseable {
 
     private JsonNode call(String path, HttpRequest.Builder request) {
         HttpResponse<byte[]> response = send(request);
-        return checked(response, tree(response.body()), path);
+        return checked(response, Json.treeOrMissing(response.body()), path);
     }
 
     private JsonNode checked(HttpResponse<byte[]> response, JsonNode body, String path) {
@@ -243,14 +242,6 @@ public final class ApiClient implements AutoCloseable {
 
     private static BodyPublisher body(JsonNode object) {
         return BodyPublishers.ofString(object.toString());
-    }
-
-    private static JsonNode tree(byte[] body) {
-        try {
-            return JSON.readTree(body);
-        } catch (IOException e) {
-            return MissingNode.getInstance(); // The body is not JSON, so only the HTTP status is reported.
-        }
     }
 
     private StateMeshException interrupted(InterruptedException cause) {

@@ -2,7 +2,6 @@
 package net.statemesh.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.OperatingSystem;
 import net.statemesh.machine.SystemProgram;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster entry, for plugins that set {@code provideClusterInfo}
  */
 record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String REQUEST = "KUBERNETES_EXEC_INFO";
     /** Long enough for the user to log in interactively. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -57,7 +56,7 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
             if (!ended.succeeded()) {
                 throw failed("it exited with code " + ended.exitCode(), null);
             }
-            return credentials(JSON.readTree(ended.output()).path("status"));
+            return credentials(Json.standard().readTree(ended.output()).path("status"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failed("it was interrupted", e);
@@ -78,7 +77,7 @@ record CredentialProgram(Path kubeconfig, JsonNode exec, JsonNode cluster) {
     }
 
     private ObjectNode request(boolean interactive) {
-        ObjectNode request = JSON.createObjectNode();
+        ObjectNode request = Json.object();
         request.put("kind", "ExecCredential").set("apiVersion", exec.path("apiVersion"));
         ObjectNode spec = request.putObject("spec").put("interactive", interactive);
         if (exec.path("provideClusterInfo").asBoolean()) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.client;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,6 @@ public record DeployToken(
     /** Includes the format version. Scanners for leaked secrets can search for it. */
     private static final String PREFIX = "statemesh1_";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Parses a token, ignoring white space and the remains of a byte order mark. Errors never quote the token. */
     public static DeployToken read(String text) {
         String word = text.replaceAll("^\\uFFFD+|[\\s\\h\\uFEFF]", "");
@@ -47,8 +45,8 @@ public record DeployToken(
             throw unreadable("it does not begin with " + PREFIX);
         }
         try {
-            DeployToken token =
-                    JSON.readValue(Base64.getUrlDecoder().decode(word.substring(PREFIX.length())), DeployToken.class);
+            DeployToken token = Json.standard()
+                    .readValue(Base64.getUrlDecoder().decode(word.substring(PREFIX.length())), DeployToken.class);
             if (token == null
                     || Stream.of(token.name, token.project, token.server, token.expires, token.bearer)
                             .anyMatch(Objects::isNull)) {
@@ -72,7 +70,7 @@ public record DeployToken(
         return PREFIX
                 + Base64.getUrlEncoder()
                         .withoutPadding()
-                        .encodeToString(JSON.valueToTree(this).toString().getBytes(StandardCharsets.UTF_8));
+                        .encodeToString(Json.tree(this).toString().getBytes(StandardCharsets.UTF_8));
     }
 
     public Kubeconfig identity(Instant now) {

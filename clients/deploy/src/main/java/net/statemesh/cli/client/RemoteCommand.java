@@ -2,7 +2,6 @@
 package net.statemesh.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +135,7 @@ public final class RemoteCommand implements AutoCloseable {
     public int exitCode() {
         byte[] result = receiver.ended.join();
         try {
-            JsonNode status = new ObjectMapper().readTree(result);
+            JsonNode status = Json.standard().readTree(result);
             if (status.path("status").asText().equals("Success")) {
                 return 0;
             }
@@ -179,12 +179,12 @@ public final class RemoteCommand implements AutoCloseable {
     private static StateMeshException notStarted(ApiClient api, Call call, CompletionException e) {
         if (e.getCause() instanceof WebSocketHandshakeException refused) {
             int status = refused.getResponse().statusCode();
-            JsonNode body = new ObjectMapper().createObjectNode();
+            JsonNode body = Json.object();
             if (refused.getResponse().body() instanceof String text) {
                 try {
-                    body = new ObjectMapper().readTree(text);
+                    body = Json.standard().readTree(text);
                 } catch (IOException notJson) {
-                    body = new ObjectMapper().createObjectNode().put("message", text);
+                    body = Json.object().put("message", text);
                 }
             }
             return ApiFailures.of(status, body, "exec in " + call.pod(), api.who());

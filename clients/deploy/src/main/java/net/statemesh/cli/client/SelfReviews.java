@@ -2,8 +2,6 @@
 package net.statemesh.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Base64;
@@ -15,6 +13,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 
 /** Asks the API server who the caller is and what the caller may do. */
 public record SelfReviews(ApiClient api) {
@@ -105,7 +104,7 @@ public record SelfReviews(ApiClient api) {
         String[] parts = Objects.toString(api.who().token(), "").split("\\.", -1);
         try {
             return parts.length == 3 && api.who().certificatePem() == null
-                    ? Optional.ofNullable(new ObjectMapper()
+                    ? Optional.ofNullable(Json.standard()
                             .readTree(Base64.getUrlDecoder().decode(parts[1]))
                             .path("sub")
                             .textValue())
@@ -121,6 +120,6 @@ public record SelfReviews(ApiClient api) {
     }
 
     private static ObjectNode object(String version, String kind) {
-        return JsonNodeFactory.instance.objectNode().put("apiVersion", version).put("kind", kind);
+        return Json.object().put("apiVersion", version).put("kind", kind);
     }
 }

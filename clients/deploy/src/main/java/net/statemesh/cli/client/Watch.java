@@ -3,18 +3,16 @@ package net.statemesh.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking stream of Kubernetes watch events. One thread reads it, and another may close it. It does not reconnect.
  */
 public final class Watch implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final InputStream in;
     private @Nullable MappingIterator<JsonNode> events;
 
@@ -47,7 +45,7 @@ public final class Watch implements AutoCloseable {
     private MappingIterator<JsonNode> started() throws IOException {
         MappingIterator<JsonNode> started = events;
         if (started == null) {
-            started = JSON.readerFor(JsonNode.class).readValues(in);
+            started = Json.standard().readerFor(JsonNode.class).readValues(in);
             events = started;
         }
         return started;

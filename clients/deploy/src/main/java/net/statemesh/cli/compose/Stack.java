@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.compose;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.PortSpec;
+import net.statemesh.machine.Json;
 
 /**
  * The translation of a compose project into workloads.
@@ -31,7 +31,6 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
     /** The label with the name of the workload that an object belongs to. */
     public static final String WORKLOAD_LABEL = ApiGroup.GROUP + "/compose-service";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int DIGEST_CHARS = 8;
 
     /**
@@ -59,7 +58,7 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
         List<ObjectNode> objects = new ArrayList<>();
         workload.reach().names().forEach(host -> objects.add(service(workload, host)));
         objects.add(object(ApiGroup.API_VERSION, "Application", workload.name(), workload)
-                .set("spec", JSON.valueToTree(workload.spec())));
+                .set("spec", Json.tree(workload.spec())));
         return objects;
     }
 
@@ -86,8 +85,7 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
     }
 
     private ObjectNode object(String apiVersion, String kind, String objectName, Workload of) {
-        ObjectNode object =
-                JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata")
                 .put("name", objectName)
                 .putObject("labels")
@@ -98,7 +96,7 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
 
     /** Hashes specs. They contain only the names of Secrets, so the hash reveals no secret value. */
     private static String digest(List<ApplicationSpec> specs) {
-        byte[] text = JSON.valueToTree(specs).toString().getBytes(StandardCharsets.UTF_8);
+        byte[] text = Json.tree(specs).toString().getBytes(StandardCharsets.UTF_8);
         return UUID.nameUUIDFromBytes(text).toString().substring(0, DIGEST_CHARS);
     }
 }

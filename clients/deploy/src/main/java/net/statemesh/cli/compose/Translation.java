@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.compose;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +23,7 @@ import net.statemesh.api.validation.HostOwners;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.manifest.Schema;
 import net.statemesh.images.BuildOptions;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,6 @@ public final class Translation {
     /** Matches proxies that resolve a name only at startup. */
     private static final Pattern RESOLVES_ONCE = Pattern.compile("(.*/)?(nginx|openresty|haproxy)[^/]*");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Schema SCHEMA = Schema.ofApplications();
 
     private final ComposeProject project;
@@ -255,7 +254,7 @@ public final class Translation {
 
     /** Runs the general Application validation here, so that its errors also have a file and line. */
     private void validate(Workload workload, ZoneSettings zone) {
-        List<Violation> violations = new ArrayList<>(SCHEMA.check(JSON.valueToTree(workload.spec())));
+        List<Violation> violations = new ArrayList<>(SCHEMA.check(Json.tree(workload.spec())));
         violations.addAll(ApplicationValidation.check(workload.name(), workload.spec(), zone, HostOwners.UNKNOWN));
         violations.forEach(violation -> findings.stop(
                 workload.place(),

@@ -2,8 +2,6 @@
 package net.statemesh.cli.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -41,6 +39,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.manifest.Schema;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,8 +242,7 @@ final class Deployment {
     }
 
     private void warnOfLostGuards(JsonNode specBefore, JsonNode application) {
-        ApplicationSpec before =
-                Statuses.spec(JsonNodeFactory.instance.objectNode().set("spec", specBefore));
+        ApplicationSpec before = Statuses.spec(Json.object().set("spec", specBefore));
         for (String path : LostGuards.between(
                 before.entrypoints(), Statuses.spec(application).entrypoints())) {
             listener.progress("  ! This change removes the guard of " + path
@@ -270,9 +268,7 @@ final class Deployment {
         ObjectNode rest = AppliedFields.difference(normalSpec(applied), normalSpec(ready.manifest()));
         return rest.isEmpty()
                 ? applied
-                : applications
-                        .api()
-                        .mergePatch(path, JsonNodeFactory.instance.objectNode().set("spec", rest));
+                : applications.api().mergePatch(path, Json.object().set("spec", rest));
     }
 
     /** Only the API server knows what a manifest removes, so the plan is read from its response. */
@@ -352,7 +348,7 @@ final class Deployment {
 
     /** Builds the manifest with the existing resourceVersion, so that a concurrent change is a conflict. */
     private ObjectNode manifest(String name, ApplicationSpec spec, Optional<JsonNode> before) {
-        ObjectNode manifest = new ObjectMapper().createObjectNode();
+        ObjectNode manifest = Json.object();
         manifest.put("apiVersion", ApiGroup.API_VERSION);
         manifest.put("kind", "Application");
         manifest.putObject("metadata").put("name", name).put("namespace", applications.project());

@@ -2,8 +2,9 @@
 package net.statemesh.cli.source;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 
 /**
  * Read access to the files of a project. Contents are read on each use, and the reader may return only the start of a
@@ -21,8 +23,7 @@ import java.util.stream.Stream;
  * @param reader returns a file's bytes, or empty if it does not exist
  */
 public record SourceFiles(SortedSet<String> paths, Function<String, Optional<byte[]>> reader) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader JSON = Json.standard().reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     /** Names that mean the same to a shell, to a Dockerfile and to a file system. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.][\\w./-]*");
 

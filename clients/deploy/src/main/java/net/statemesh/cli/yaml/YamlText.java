@@ -2,8 +2,8 @@
 package net.statemesh.cli.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.regex.Pattern;
+import net.statemesh.machine.Json;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -29,7 +29,7 @@ public final class YamlText {
         resolver.addImplicitResolver(Tag.INT, NO_TEXT, "yYnN+-0123456789");
         LoaderOptions none = new LoaderOptions();
         return new Yaml(new SafeConstructor(none), new Representer(options), options, none, resolver)
-                .dump(new ObjectMapper().convertValue(document, Object.class))
+                .dump(Json.standard().convertValue(document, Object.class))
                 .stripTrailing();
     }
 }

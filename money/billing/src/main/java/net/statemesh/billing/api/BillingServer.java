@@ -22,6 +22,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.SmallHttpServer;
 import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
 import net.statemesh.identity.Subject;
+import net.statemesh.machine.Json;
 import net.statemesh.payments.settle.Settlement.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,8 +75,7 @@ public final class BillingServer implements AutoCloseable {
     private static Response error(StateMeshException e) {
         return new Response(
                 STATUS.getOrDefault(e.code(), 400),
-                Request.JSON
-                        .valueToTree(Map.of(
+                Json.tree(Map.of(
                                 "code",
                                 e.code().code(),
                                 "message",

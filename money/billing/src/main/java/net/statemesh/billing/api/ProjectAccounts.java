@@ -29,6 +29,7 @@ import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.client.SignedText;
 import net.statemesh.evm.type.Address;
+import net.statemesh.machine.Json;
 import net.statemesh.postgres.Sql;
 
 /**
@@ -41,8 +42,7 @@ public record ProjectAccounts(
 
     ObjectNode zoneSummary() {
         PriceList prices = zone.prices();
-        return Request.JSON
-                .createObjectNode()
+        return Json.object()
                 .put("zone", zoneName)
                 .put("wallet", zoneWallet.address())
                 .put("periodSeconds", prices.periodSeconds())
@@ -57,8 +57,7 @@ public record ProjectAccounts(
         return ledger.read(sql -> {
             Book book = new Postings(sql).ofWallets(List.of(wallet));
             long available = book.balance(Kind.AVAILABLE.of(wallet));
-            return Request.JSON
-                    .createObjectNode()
+            return Json.object()
                     .put("wallet", wallet)
                     .put("availableMicros", available)
                     .put(
@@ -118,8 +117,7 @@ public record ProjectAccounts(
         // A sponsored project shows only its own cost, because the sum would read most projects.
         long walletHourly =
                 zoneWallet.sponsors(project) ? project.hourlyMicros() : ledger.read(sql -> hourlyMicros(sql, payer));
-        return Request.JSON
-                .createObjectNode()
+        return Json.object()
                 .put("zone", zoneName)
                 .put("project", project.name())
                 .put("uid", project.uid())

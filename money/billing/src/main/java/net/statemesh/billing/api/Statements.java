@@ -17,6 +17,7 @@ import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.period.BillingPeriod;
 import net.statemesh.billing.period.Namesakes;
 import net.statemesh.billing.period.StoredEvidence;
+import net.statemesh.machine.Json;
 import net.statemesh.postgres.Sql;
 
 /** What a project was charged, and the data to check it. A range selects the periods that start in it. */
@@ -32,7 +33,7 @@ record Statements(Ledger ledger) {
     /** Returns the starts of the newest periods that have charges and still have their evidence. */
     JsonNode periods(BilledProject project, long from, long to) {
         requireOrdered(from, to);
-        return Request.JSON.valueToTree(Map.of(
+        return Json.tree(Map.of(
                 "periods",
                 ledger.read(sql -> sql.list(
                         "select distinct period from charge where project = ? and period >= ? and period < ? order by period desc limit ?",
@@ -59,9 +60,7 @@ record Statements(Ledger ledger) {
                     .put("feeBasisPoints", period.feeBasisPoints())
                     .put("hourlyRounding", period.hourlyRounding());
             Namesakes namesakes = new Namesakes(sql, period, new Projects(sql).named(project.name(), Instant.EPOCH));
-            document.set(
-                    "evidence",
-                    Request.JSON.valueToTree(namesakes.evidenceOf(project, StoredEvidence.of(sql, period))));
+            document.set("evidence", Json.tree(namesakes.evidenceOf(project, StoredEvidence.of(sql, period))));
             document.putArray("payments")
                     .addAll(sql.list(
                             "select wallet, amount, booked from payment join ledger using (escrow) where project = ? and period = ?",
@@ -77,7 +76,7 @@ record Statements(Ledger ledger) {
      * period.
      */
     JsonNode spent(BilledProject project, long until) {
-        return Request.JSON.valueToTree(
+        return Json.tree(
                 Map.of("wallets", ledger.read(sql -> sql.list("""
                 select wallet, sum(amount) from payment join ledger using (escrow)
                 where booked <= ? and wallet in (select wallet from payment where project = ?) group by wallet order by wallet
@@ -96,7 +95,7 @@ record Statements(Ledger ledger) {
                     List.of(),
                     List.of("choose a shorter time with --from and --to"));
         }
-        ObjectNode statement = Request.JSON.createObjectNode().put("project", project.name());
+        ObjectNode statement = Json.object().put("project", project.name());
         for (String total : List.of("chargeMicros", "feeMicros", "paidMicros")) {
             statement.put(
                     total,
@@ -114,8 +113,7 @@ record Statements(Ledger ledger) {
     }
 
     private static ObjectNode line(ResultSet row) throws SQLException {
-        return Request.JSON
-                .createObjectNode()
+        return Json.object()
                 .put("workload", row.getString(1))
                 .put("meter", Meter.valueOf(row.getString(2)).word())
                 .put("node", row.getString(3))
@@ -129,7 +127,7 @@ record Statements(Ledger ledger) {
     }
 
     private static ObjectNode walletAmount(ResultSet row) throws SQLException {
-        return Request.JSON.createObjectNode().put("wallet", row.getString(1)).put("micros", row.getLong(2));
+        return Json.object().put("wallet", row.getString(1)).put("micros", row.getLong(2));
     }
 
     static void requireOrdered(long from, long to) {

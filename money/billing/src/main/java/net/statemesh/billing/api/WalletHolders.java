@@ -14,6 +14,7 @@ import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Projects;
+import net.statemesh.machine.Json;
 import net.statemesh.postgres.Sql;
 
 /** What the holder of a wallet can do with its signature alone, without a login or a role in any project. */
@@ -32,8 +33,7 @@ record WalletHolders(ProjectAccounts accounts) {
         long to = request.time("to", Long.MAX_VALUE);
         Statements.requireOrdered(from, to);
         return accounts.ledger().read(sql -> {
-            ObjectNode statement = Request.JSON
-                    .createObjectNode()
+            ObjectNode statement = Json.object()
                     .put("wallet", wallet)
                     .put(
                             "paidMicros",
@@ -74,7 +74,7 @@ record WalletHolders(ProjectAccounts accounts) {
         if (!accounts.ledger().change(sql -> new Projects(sql).endLink(project.uid(), project.links()))) {
             throw notLinked(wallet, name);
         }
-        return Request.JSON.createObjectNode().put("project", name).put("unlinked", wallet);
+        return Json.object().put("project", name).put("unlinked", wallet);
     }
 
     private static StateMeshException notLinked(String wallet, String project) {
@@ -94,8 +94,7 @@ record WalletHolders(ProjectAccounts accounts) {
                 from payment left join project on uid = payment.project
                 where payment.wallet = ? and period >= ? and period < ? group by 1, 2, 3 order by 1, 2 limit ?
                 """,
-                row -> Request.JSON
-                        .createObjectNode()
+                row -> Json.object()
                         .put("project", row.getString(1))
                         .put("uid", row.getString(2))
                         .put("deleted", row.getBoolean(3))

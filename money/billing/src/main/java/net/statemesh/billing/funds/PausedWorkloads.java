@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.billing.funds;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -11,14 +10,13 @@ import java.util.function.Supplier;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
+import net.statemesh.machine.Json;
 
 /**
  * The hourly cost of a project's workloads when it was paused. The project must afford them to resume, or it would be
  * paused again at once. Pure.
  */
 record PausedWorkloads(List<Cost> costs) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /**
      * The cost of one workload.
      *
@@ -70,12 +68,12 @@ record PausedWorkloads(List<Cost> costs) {
     }
 
     String json() {
-        return JSON.valueToTree(this).toString();
+        return Json.tree(this).toString();
     }
 
     static PausedWorkloads parse(String json) {
         try {
-            return JSON.readValue(json, PausedWorkloads.class);
+            return Json.standard().readValue(json, PausedWorkloads.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,7 @@ package net.statemesh.metering.collect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.metering.zone.MeteredNode;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /** Reads signed records from nodes. Nodes are not trusted, so the time and size of a response are limited. */
 final class NodeClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeClient.class);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    private static final ObjectReader EVIDENCE =
+            Json.standard().readerFor(Evidence.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final BoundedHttpClient http = new BoundedHttpClient(options -> options.proxy(HttpClient.Builder.NO_PROXY));
@@ -73,7 +74,7 @@ final class NodeClient implements AutoCloseable {
 
     private static Optional<Evidence> parse(MeteredNode node, String line) {
         try {
-            Optional<Evidence> own = Optional.ofNullable(JSON.readValue(line, Evidence.class))
+            Optional<Evidence> own = Optional.ofNullable(EVIDENCE.<Evidence>readValue(line))
                     .filter(record -> record.source().equals(node.key()));
             own.ifPresent(Evidence::verify);
             return own;

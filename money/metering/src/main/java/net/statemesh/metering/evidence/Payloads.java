@@ -2,7 +2,7 @@
 package net.statemesh.metering.evidence;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,19 +14,20 @@ import java.util.Base64;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import net.statemesh.machine.Json;
 
 /** Encodes the rows of evidence as the format version, a colon, and a gzipped JSON array in Base64. */
 final class Payloads {
     private static final String VERSION = "1:";
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    private static final ObjectReader JSON =
+            Json.standard().reader(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     private Payloads() {}
 
     static String encode(List<? extends Interval> rows) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream gzip = new GZIPOutputStream(bytes)) {
-            gzip.write(JSON.writeValueAsBytes(rows));
+            gzip.write(Json.bytes(rows));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.metering.node;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import net.statemesh.metering.evidence.Evidence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordQueue {
     private static final Logger LOG = LoggerFactory.getLogger(RecordQueue.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path folder;
     private final int capacity;
@@ -48,7 +47,7 @@ final class RecordQueue {
         while (sequences.size() >= capacity) {
             Files.deleteIfExists(file(sequences.removeFirst()));
         }
-        AtomicFile.write(file(record.sequence()), JSON.writeValueAsBytes(record), AtomicFile.OWNER_ONLY);
+        AtomicFile.write(file(record.sequence()), Json.standard().writeValueAsBytes(record), AtomicFile.OWNER_ONLY);
         sequences.add(record.sequence());
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.metering.zone;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +35,6 @@ record Checkpoint(
     /** It is stored beside the JSON, in which earlier versions accept no new field during a rolling upgrade. */
     private static final String LIMITS_FROM_KEY = "limitsFrom";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     Checkpoint {
         // The checkpoints of earlier versions have no replicas.
         replicas = Objects.requireNonNullElse(replicas, List.of());
@@ -49,7 +47,7 @@ record Checkpoint(
         }
         byte[] bytes = Base64.getDecoder().decode(stored.getBinaryData().getOrDefault(KEY, ""));
         try (InputStream json = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-            return Optional.of(JSON.readValue(json, Checkpoint.class));
+            return Optional.of(Json.standard().readValue(json, Checkpoint.class));
         } catch (IOException e) {
             throw new UncheckedIOException("the ConfigMap " + PriceList.NAMESPACE + "/" + NAME + " is damaged", e);
         }
@@ -77,7 +75,7 @@ record Checkpoint(
 
     void write(KubernetesClient client, long limitsFrom) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        JSON.writeValue(new GZIPOutputStream(bytes), this);
+        Json.standard().writeValue(new GZIPOutputStream(bytes), this);
         client.resource(new ConfigMapBuilder()
                         .withMetadata(MeteringObjects.named(NAME))
                         .addToData(LIMITS_FROM_KEY, Long.toString(limitsFrom))

@@ -3,7 +3,7 @@ package net.statemesh.metering.zone;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.price.PriceList;
+import net.statemesh.machine.Json;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Interval;
 import org.slf4j.Logger;
@@ -30,8 +31,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ZoneQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneQueue.class);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    private static final ObjectReader EVIDENCE =
+            Json.standard().readerFor(Evidence.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
     private static final String LABEL = ApiGroup.GROUP + "/evidence";
     private static final String KEY = "evidence";
     private static final int SLOTS = 4096;
@@ -59,7 +60,7 @@ public final class ZoneQueue {
 
     void add(Evidence evidence) {
         ConfigMapBuilder entry =
-                new ConfigMapBuilder().addToData(KEY, JSON.valueToTree(evidence).toString());
+                new ConfigMapBuilder().addToData(KEY, Json.tree(evidence).toString());
         for (int probe = 0; probe < MAX_PROBES; probe++) {
             ObjectMeta slot = MeteringObjects.named(
                     "evidence-" + ThreadLocalRandom.current().nextInt(SLOTS));
@@ -86,7 +87,7 @@ public final class ZoneQueue {
                     .getItems();
             for (ConfigMap entry : entries) {
                 try {
-                    Evidence evidence = JSON.readValue(entry.getData().getOrDefault(KEY, ""), Evidence.class);
+                    Evidence evidence = EVIDENCE.readValue(entry.getData().getOrDefault(KEY, ""));
                     store.accept(evidence);
                 } catch (JsonProcessingException e) {
                     LOG.error(

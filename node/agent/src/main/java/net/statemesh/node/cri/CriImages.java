@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.ImageFsInfoRequest;
 import net.statemesh.node.cri.wire.ImageServiceGrpc;
@@ -40,7 +41,8 @@ final class CriImages {
         if (!answer.hasImage()) {
             return Optional.empty();
         }
-        JsonNode config = CriViews.json(answer.getInfoOrDefault("info", "{}")).at("/imageSpec/config");
+        JsonNode config =
+                Json.treeOrMissing(answer.getInfoOrDefault("info", "{}")).at("/imageSpec/config");
         String user = config.path("User").asText("");
         ImageView image = user.isEmpty() ? CriViews.image(answer.getImage()) : CriViews.image(answer.getImage(), user);
         return Optional.of(image.withVolumes(

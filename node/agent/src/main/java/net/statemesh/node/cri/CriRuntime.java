@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.ContainerRuntime.ExecResult;
 import net.statemesh.node.cri.ContainerRuntime.Streams;
 import net.statemesh.node.cri.wire.AttachRequest;
@@ -326,7 +327,7 @@ public final class CriRuntime implements ContainerRuntime {
     public Optional<String> sandboxImage() {
         StatusRequest verbose = StatusRequest.newBuilder().setVerbose(true).build();
         String config = call("status", runtime, LIGHT, s -> s.status(verbose)).getInfoOrDefault("config", "{}");
-        return Optional.of(CriViews.json(config).path("sandboxImage").asText(""))
+        return Optional.of(Json.treeOrMissing(config).path("sandboxImage").asText(""))
                 .filter(image -> !image.isEmpty());
     }
 

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.cri;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.wire.Container;
 import net.statemesh.node.cri.wire.ContainerStatus;
 import net.statemesh.node.cri.wire.Image;
@@ -26,7 +25,6 @@ final class CriViews {
     private static final String OUTER_END = "veth";
 
     private static final String INNER_END = "eth0";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -121,7 +119,8 @@ final class CriViews {
 
     /** Reads the veth pair from the CNI result that containerd stores. Only the pod's end has a namespace. */
     static Optional<SandboxLink> link(PodSandboxStatus status, Map<String, String> info) {
-        JsonNode interfaces = json(info.getOrDefault("info", "{}")).at("/cniResult/Interfaces");
+        JsonNode interfaces =
+                Json.treeOrMissing(info.getOrDefault("info", "{}")).at("/cniResult/Interfaces");
         String address = status.getNetwork().getIp();
         return interfaces.properties().stream()
                 .filter(each -> each.getKey().startsWith(OUTER_END)
@@ -133,14 +132,5 @@ final class CriViews {
                         address,
                         interfaces.path(INNER_END).path("Sandbox").asText()))
                 .filter(link -> !address.isEmpty() && !link.mac().isEmpty());
-    }
-
-    /** Parses the runtime's verbose information. Invalid JSON yields an empty object. */
-    static JsonNode json(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            return JSON.createObjectNode();
-        }
     }
 }

@@ -2,7 +2,6 @@
 package net.statemesh.node.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -11,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.wire.AuthConfig;
 
 /** Reads registry credentials from {@code kubernetes.io/dockerconfigjson} Secrets. */
 final class PullCredentials {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private PullCredentials() {}
 
     private record Entry(RegistryPattern place, AuthConfig credentials) {}
@@ -39,7 +37,7 @@ final class PullCredentials {
                         read(secret.get(".dockercfg")))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .orElseGet(JSON::createObjectNode);
+                .orElseGet(Json::object);
     }
 
     /**
@@ -72,7 +70,7 @@ final class PullCredentials {
 
     private static Optional<JsonNode> read(byte @org.jspecify.annotations.Nullable [] json) {
         try {
-            return json == null ? Optional.empty() : Optional.of(JSON.readTree(json));
+            return json == null ? Optional.empty() : Optional.of(Json.standard().readTree(json));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -2,7 +2,6 @@
 package net.statemesh.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 
 /**
  * Lists every pod spec field of the Kubernetes client's model, which a test enforces. A listed field is either handled,
@@ -98,8 +98,6 @@ final class FieldTable {
             DownwardAPIProjection: items:DownwardAPIVolumeFile
             """;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The values that a field may have. */
     sealed interface Rule {
         /** Any value is accepted. */
@@ -122,7 +120,7 @@ final class FieldTable {
 
     /** Returns a refusal for the first unsupported field. A field that the table does not list is accepted. */
     static Optional<Refusal> refusal(PodSpec spec) {
-        return refusal(JSON.valueToTree(spec));
+        return refusal(Json.tree(spec));
     }
 
     static Optional<Refusal> refusal(JsonNode spec) {

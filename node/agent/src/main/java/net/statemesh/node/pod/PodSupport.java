@@ -3,19 +3,18 @@ package net.statemesh.node.pod;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 
 /**
  * The part of the agent's admission that is the same on every node, so that the master can check a pod before it
  * reaches one.
  */
 public final class PodSupport {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_PROBLEMS = 10;
 
     private PodSupport() {}
@@ -40,7 +39,7 @@ public final class PodSupport {
 
     private static Stream<Refusal> confinement(String namespace, JsonNode podSpec) {
         try {
-            return Refusal.all(namespace, JSON.treeToValue(podSpec, PodSpec.class));
+            return Refusal.all(namespace, Json.standard().treeToValue(podSpec, PodSpec.class));
         } catch (JsonProcessingException e) {
             return Stream.of(new Refusal("FieldUnsupported", "spec cannot be read: " + e.getOriginalMessage()));
         }

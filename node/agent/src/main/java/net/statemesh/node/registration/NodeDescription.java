@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.registration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import net.statemesh.api.Annotations;
@@ -12,6 +9,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.vm.VirtualMachine;
+import net.statemesh.machine.Json;
 import net.statemesh.node.AgentConfig;
 import net.statemesh.node.preflight.Capabilities;
 import net.statemesh.node.preflight.Kvm;
@@ -21,7 +19,6 @@ public final class NodeDescription {
     /** The annotation that holds the {@link Capabilities} as JSON. */
     public static final String CAPABILITIES = ApiGroup.GROUP + "/capabilities";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_PODS = 110;
     private static final int MILLIS_PER_CORE = 1_000;
 
@@ -52,11 +49,7 @@ public final class NodeDescription {
     }
 
     public static Map<String, String> annotations(Capabilities found, boolean hasWalls) {
-        try {
-            return Map.of(CAPABILITIES, JSON.writeValueAsString(found), Annotations.WALLS, String.valueOf(hasWalls));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Map.of(CAPABILITIES, Json.text(found), Annotations.WALLS, String.valueOf(hasWalls));
     }
 
     public static Map<String, Quantity> capacity(AgentConfig config, Capabilities found) {

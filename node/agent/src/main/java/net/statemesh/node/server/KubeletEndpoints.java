@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.server;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodListBuilder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Metrics;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.ContainerRuntime;
 import net.statemesh.node.pod.PodWorkers;
 import net.statemesh.node.state.PodPaths;
@@ -29,7 +27,6 @@ public final class KubeletEndpoints {
     private final StreamEndpoint streams;
     private final Supplier<Object> summary;
     private final Metrics metrics;
-    private final ObjectMapper json = new ObjectMapper();
 
     /**
      * Creates the endpoints.
@@ -53,7 +50,7 @@ public final class KubeletEndpoints {
                 case "healthz" -> response.send(200, TEXT, "ok");
                 case "pods" -> response.send(200, JSON, podList());
                 case "metrics" -> response.send(200, Metrics.TYPE, metrics.text());
-                case "stats" -> response.send(200, JSON, json(summary.get()));
+                case "stats" -> response.send(200, JSON, Json.text(summary.get()));
                 case "containerLogs" -> logs.serve(head, response);
                 case "exec", "attach", "portForward" -> streams.serve(first, head, response);
                 default -> response.send(404, TEXT, "no such path: " + head.path() + "\n");
@@ -69,15 +66,7 @@ public final class KubeletEndpoints {
 
     private String podList() {
         List<Pod> all = List.copyOf(pods.all());
-        return json(new PodListBuilder().withItems(all).build());
-    }
-
-    private String json(Object value) {
-        try {
-            return json.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.text(new PodListBuilder().withItems(all).build());
     }
 
     /** Finds the pod of a path {@code /verb/NAMESPACE/POD[/UID]/CONTAINER} by name, ignoring the UID. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.state;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +18,6 @@ public final class Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
 
     private final PodPaths paths;
-    private final ObjectMapper json = new ObjectMapper();
 
     public Checkpoints(PodPaths paths) {
         this.paths = paths;
@@ -29,11 +27,7 @@ public final class Checkpoints {
     public void save(Pod pod) {
         String uid = pod.getMetadata().getUid();
         PrivateFiles.directory(paths.pod(uid));
-        try {
-            PrivateFiles.replace(paths.checkpoint(uid), json.writeValueAsBytes(pod));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        PrivateFiles.replace(paths.checkpoint(uid), Json.bytes(pod));
     }
 
     /** Loads all readable checkpoints. Other pods are recovered when the API server is available again. */
@@ -44,7 +38,7 @@ public final class Checkpoints {
                 Path file = paths.checkpoint(folder.getFileName().toString());
                 try {
                     if (Files.exists(file)) {
-                        pods.add(json.readValue(file.toFile(), Pod.class));
+                        pods.add(Json.standard().readValue(file.toFile(), Pod.class));
                     }
                 } catch (IOException e) {
                     LOG.warn("checkpoint={} not read: {}", file, String.valueOf(e.getMessage()));

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 
 /**
  * Messages and stored records as JSON. No value may be null or missing, and unknown fields are ignored so that versions
@@ -20,11 +21,11 @@ public final class EnrollmentJson {
     /** The limit on a request and on a response. */
     public static final int MAX_MESSAGE_BYTES = 64 << 10;
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = Json.tolerant()
+            .rebuild()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.machines.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -24,6 +23,7 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Tls;
 
 /**
@@ -65,7 +65,6 @@ final class MigrationChannel implements Closeable {
 
     private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SSLSocket socket;
 
@@ -90,7 +89,7 @@ final class MigrationChannel implements Closeable {
     }
 
     void send(Record message) throws IOException {
-        byte[] bytes = JSON.writeValueAsBytes(message);
+        byte[] bytes = Json.standard().writeValueAsBytes(message);
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(bytes.length);
         out.write(bytes);
@@ -104,7 +103,7 @@ final class MigrationChannel implements Closeable {
             if (length < 0 || length > MAX_MESSAGE_BYTES) {
                 throw new IOException("the other pod sent a message of " + length + " bytes");
             }
-            return JSON.readValue(in.readNBytes(length), type);
+            return Json.standard().readValue(in.readNBytes(length), type);
         } catch (EOFException e) {
             throw new IOException("the other pod closed the connection", e);
         }

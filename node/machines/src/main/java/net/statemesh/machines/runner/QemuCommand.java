@@ -3,7 +3,6 @@ package net.statemesh.machines.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machine.Json;
 import net.statemesh.machines.ImagePaths;
 
 /** Builds QEMU's command line. The guest starts paused, with its serial port on QEMU's standard input and output. */
@@ -30,8 +30,6 @@ final class QemuCommand {
      * guest's memory. The faulty code runs only if the size of the memory is a multiple of 256 KiB.
      */
     private static final int UNALIGNED_KIBIBYTES = 8;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RunnerConfig config;
     private final PodFiles files;
@@ -65,8 +63,8 @@ final class QemuCommand {
         QemuCommand command = new QemuCommand(config, files);
         for (Drive drive : Drive.of(config, files)) {
             Map<String, Object> lower = backend.apply(drive);
-            command.add("-blockdev", JSON.writeValueAsString(lower));
-            command.add("-blockdev", JSON.writeValueAsString(drive.rawNodeOver(lower)));
+            command.add("-blockdev", Json.text(lower));
+            command.add("-blockdev", Json.text(drive.rawNodeOver(lower)));
         }
         command.machine();
         command.boot(isTiny);

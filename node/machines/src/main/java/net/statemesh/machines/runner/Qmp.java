@@ -4,7 +4,6 @@ package net.statemesh.machines.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -19,10 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import net.statemesh.machine.Json;
 
 /** A connection that speaks the QEMU Machine Protocol. Any thread may send commands. */
 final class Qmp {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(15);
 
     private final SocketChannel channel;
@@ -80,7 +79,8 @@ final class Qmp {
         pending.put(id, response);
         try {
             channel.write(UTF_8.encode(
-                    JSON.writeValueAsString(Map.of(kind, command, "id", id, "arguments", arguments)) + "\n"));
+                    Json.standard().writeValueAsString(Map.of(kind, command, "id", id, "arguments", arguments))
+                            + "\n"));
         } catch (IOException _) {
             failPending();
         }
@@ -90,7 +90,7 @@ final class Qmp {
     private void read(Consumer<JsonNode> events) throws IOException {
         try (BufferedReader lines = new BufferedReader(Channels.newReader(channel, UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                JsonNode message = JSON.readTree(line);
+                JsonNode message = Json.standard().readTree(line);
                 CompletableFuture<JsonNode> response =
                         pending.remove(message.path("id").asLong());
                 if (response == null) {

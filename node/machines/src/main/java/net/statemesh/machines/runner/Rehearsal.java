@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.machines.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machine.Json;
 
 /**
  * Does what the runner does before a boot, without a guest. The runner's image has an archive of the classes that this
@@ -30,13 +30,12 @@ public final class Rehearsal {
         }
         Files.writeString(files.at(RunnerPod.SIZES).resolve(DISK), "4096");
         Files.writeString(files.at("/etc/resolv.conf"), "search local\n");
-        ObjectMapper json = new ObjectMapper();
-        RunnerConfig config = json.readValue(json.writeValueAsBytes(example()), RunnerConfig.class);
+        RunnerConfig config = Json.standard().readValue(Json.bytes(example()), RunnerConfig.class);
 
         new Volumes(List.of(files.volume(DISK))).open();
         Seed.write(config, files);
         new Disks(config, files, _ -> {}).prepare();
-        json.readTree(json.writeValueAsString(Map.of("command", QemuCommand.booting(config, files))));
+        Json.standard().readTree(Json.text(Map.of("command", QemuCommand.booting(config, files))));
         Sockets.listen(files.scratch(QemuCommand.QMP_SOCKET)).close();
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.machines.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
@@ -13,6 +12,7 @@ import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.RunnerConfig;
 import net.statemesh.api.vm.RunnerPod;
+import net.statemesh.machine.Json;
 
 /**
  * Prepares the disks and the cloud-init seed, runs the guest, and reports the outcome with the exit codes of
@@ -27,7 +27,7 @@ public final class Runner {
 
     private Runner(PodFiles files) throws IOException {
         this.files = files;
-        config = new ObjectMapper().readValue(files.at(RunnerPod.CONFIG).toFile(), RunnerConfig.class);
+        config = Json.standard().readValue(files.at(RunnerPod.CONFIG).toFile(), RunnerConfig.class);
         disks = new Disks(config, files, Runner::log);
         volumes = new Volumes(config.disks().stream().map(files::volume).toList());
         previousRun = new PreviousRun(files, config.disks().getFirst(), Runner::log);

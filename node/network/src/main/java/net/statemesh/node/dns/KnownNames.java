@@ -2,7 +2,6 @@
 package net.statemesh.node.dns;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -20,6 +19,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.datapath.changes.Delta;
 import net.statemesh.dns.ServiceNames;
 import net.statemesh.dns.ZoneNames;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.kube.LostNodes;
 import net.statemesh.node.kube.NodeApi;
@@ -42,7 +42,6 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
     /** The file is written as a whole, so a large zone saves it less often. */
     private static final Duration SAVING_PER_SERVICE = Duration.ofMillis(5);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger LOG = LoggerFactory.getLogger(KnownNames.class);
 
     private record Seen(Supplier<List<Service>> services, Supplier<List<EndpointSlice>> slices) {}
@@ -130,7 +129,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
         }
         List<ServiceNames> latest = names.all();
         try {
-            PrivateFiles.replace(file, JSON.writeValueAsBytes(latest));
+            PrivateFiles.replace(file, Json.standard().writeValueAsBytes(latest));
         } catch (IOException | RuntimeException e) {
             isUnsaved.set(true);
             throw e;
@@ -143,7 +142,7 @@ public final class KnownNames implements NodeApi.ServicesListener, NodeApi.Nodes
             return;
         }
         try {
-            names = ZoneNames.of(JSON.readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {}));
+            names = ZoneNames.of(Json.standard().readValue(file.toFile(), new TypeReference<List<ServiceNames>>() {}));
         } catch (IOException e) {
             LOG.warn(
                     "{} cannot be read, so names are unavailable until the API server responds: {}",

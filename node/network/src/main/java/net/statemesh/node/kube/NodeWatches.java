@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.kube;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -20,6 +19,7 @@ import java.util.function.Supplier;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.machine.Json;
 import net.statemesh.node.kube.NodeApi.Following;
 import net.statemesh.node.kube.NodeApi.NodesListener;
 import net.statemesh.node.kube.NodeApi.PodListener;
@@ -166,7 +166,7 @@ final class NodeWatches implements AutoCloseable {
             return document == null
                     ? Optional.empty()
                     : Optional.of(
-                            new ObjectMapper().readValue(Base64.getDecoder().decode(document), HealthDocument.class));
+                            Json.standard().readValue(Base64.getDecoder().decode(document), HealthDocument.class));
         } catch (IOException e) {
             LOG.error(
                     "node={} secret={} is not a health document",

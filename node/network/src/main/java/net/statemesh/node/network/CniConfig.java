@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.network;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import net.statemesh.node.state.PrivateFiles;
 
 /** Installs {@link CniPlugin} and the configuration that makes containerd use it. */
 public final class CniConfig {
     static final String VERSION = "0.4.0";
     private static final String FILE = "10-statemesh.conflist";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private CniConfig() {}
 
@@ -41,12 +38,8 @@ public final class CniConfig {
     }
 
     static String render() {
-        ObjectNode list = JSON.createObjectNode().put("cniVersion", VERSION).put("name", "statemesh");
+        ObjectNode list = Json.object().put("cniVersion", VERSION).put("name", "statemesh");
         list.putArray("plugins").addObject().put("type", CniPlugin.NAME);
-        try {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(list);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.indented(list);
     }
 }

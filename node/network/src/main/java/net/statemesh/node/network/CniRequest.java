@@ -3,12 +3,12 @@ package net.statemesh.node.network;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.Json;
 import net.statemesh.node.NodeErrors;
 
 /**
@@ -22,7 +22,6 @@ import net.statemesh.node.NodeErrors;
  * @param podUid from {@code CNI_ARGS}; empty if it is missing
  */
 record CniRequest(String plugin, String command, String container, String namespace, String link, String podUid) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String POD_UID = "K8S_POD_UID=";
 
     /**
@@ -36,7 +35,7 @@ record CniRequest(String plugin, String command, String container, String namesp
             environment.put(line.substring(0, Math.max(at, 0)), line.substring(at + 1));
         });
         try {
-            JsonNode network = JSON.readTree(text.substring(end + 1));
+            JsonNode network = Json.standard().readTree(text.substring(end + 1));
             return new CniRequest(
                     network.path("type").asText(),
                     environment.getOrDefault("CNI_COMMAND", ""),

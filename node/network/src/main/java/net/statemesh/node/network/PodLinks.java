@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.network;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +19,7 @@ import net.statemesh.datapath.kernel.KernelException;
 import net.statemesh.datapath.link.NodeLinks;
 import net.statemesh.datapath.link.PodAddresses;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 import net.statemesh.node.cri.SandboxLink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,6 @@ public final class PodLinks implements AutoCloseable {
     private static final int NAME_CHARACTERS = 11;
 
     private static final int FAILED = 100;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger LOG = LoggerFactory.getLogger(PodLinks.class);
 
     private final NodeLinks links;
@@ -178,7 +177,7 @@ public final class PodLinks implements AutoCloseable {
     }
 
     private static ObjectNode result() {
-        return JSON.createObjectNode().put("cniVersion", CniConfig.VERSION);
+        return Json.object().put("cniVersion", CniConfig.VERSION);
     }
 
     @Override

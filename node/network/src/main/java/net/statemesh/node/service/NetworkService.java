@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
@@ -26,6 +25,7 @@ import net.statemesh.datapath.kernel.LinkNames;
 import net.statemesh.datapath.link.NodeLinks;
 import net.statemesh.datapath.link.PodAddresses;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.cri.SandboxLink;
@@ -68,7 +68,6 @@ public final class NetworkService implements AutoCloseable {
     private static final String PINS = "bpf";
     private static final String NOT_SYNCED =
             "the network service has not yet read pods and network policies from the API server.";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Parts parts;
     private final NetworkConfig config;
@@ -227,7 +226,7 @@ public final class NetworkService implements AutoCloseable {
         return new Page(
                 HttpURLConnection.HTTP_OK,
                 "application/json",
-                JSON.valueToTree(datapath.traffic()).toString());
+                Json.tree(datapath.traffic()).toString());
     }
 
     @Override

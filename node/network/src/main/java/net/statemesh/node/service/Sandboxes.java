@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.cri.SandboxLink;
 
@@ -21,7 +21,6 @@ import net.statemesh.node.cri.SandboxLink;
  */
 final class Sandboxes {
     private static final int VERSION = 1;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     record Sandbox(String id, String podUid, SandboxLink link) {}
 
@@ -42,7 +41,7 @@ final class Sandboxes {
         List<Sandbox> next = Stream.concat(live().filter(each -> !each.id().equals(sandbox.id())), Stream.of(sandbox))
                 .toList();
         try {
-            AtomicFile.write(file, JSON.writeValueAsBytes(new Stored(VERSION, next)), AtomicFile.OWNER_ONLY);
+            AtomicFile.write(file, Json.standard().writeValueAsBytes(new Stored(VERSION, next)), AtomicFile.OWNER_ONLY);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,7 +60,7 @@ final class Sandboxes {
 
     private static List<Sandbox> read(Path file) {
         try {
-            Stored stored = JSON.readValue(file.toFile(), Stored.class);
+            Stored stored = Json.standard().readValue(file.toFile(), Stored.class);
             if (stored == null || stored.version() != VERSION || stored.sandboxes() == null) {
                 throw new IOException("accepted: format version " + VERSION);
             }

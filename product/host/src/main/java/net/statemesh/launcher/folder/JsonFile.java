@@ -3,8 +3,9 @@ package net.statemesh.launcher.folder;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,27 +14,27 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.machine.Json;
 
 /** Records as JSON files. A reader sees the old content or the new one, never half of it. */
 public final class JsonFile {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            // the same content is the same bytes: a process whose configuration differs is started anew
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build();
+    /** Equal content must give equal bytes, because a process whose configuration differs is restarted. */
+    private static final ObjectWriter WRITER =
+            Json.tolerant().writer(SerializationFeature.INDENT_OUTPUT, SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+
+    private static final ObjectReader READER =
+            Json.tolerant().reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
 
     private JsonFile() {}
 
     public static void write(Path file, Object value) throws IOException {
-        PrivateFile.write(file, MAPPER.writeValueAsBytes(value));
+        PrivateFile.write(file, WRITER.writeValueAsBytes(value));
     }
 
     /** Empty when there is no such file; {@link LauncherErrors#FILE_BROKEN} when it cannot be read as a {@code type}. */
     public static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
         try {
-            return Optional.of(MAPPER.readValue(Files.readAllBytes(file), type));
+            return Optional.of(READER.readValue(Files.readAllBytes(file), type));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException e) {

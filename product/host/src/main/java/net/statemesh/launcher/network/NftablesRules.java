@@ -3,7 +3,6 @@ package net.statemesh.launcher.network;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.machine.Json;
 
 /**
  * A zone's rules in nftables, where somebody wrote chains by hand (/etc/nftables.conf). A packet must pass every chain of its hook, so each
@@ -62,7 +62,7 @@ final class NftablesRules {
     static List<JsonNode> chains(String listed) {
         List<JsonNode> chains = new ArrayList<>();
         try {
-            for (JsonNode entry : new ObjectMapper().readTree(listed).path("nftables")) {
+            for (JsonNode entry : Json.standard().readTree(listed).path("nftables")) {
                 JsonNode chain = entry.path("chain");
                 String hook = chain.path("hook").asText();
                 if (FAMILIES.contains(chain.path("family").asText())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import net.statemesh.files.config.FileSystemAccess;
 import net.statemesh.files.config.MountConfig;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.machine.FileOwner;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.state.PrivateFiles;
 import picocli.CommandLine.Command;
@@ -120,7 +120,7 @@ public final class FilesMountCommand implements Callable<Integer> {
 
     private static FileSystemAccess access(Map<String, String> secret, ServiceTunnels tunnels) throws IOException {
         FileSystemAccess stored =
-                new ObjectMapper().readValue(secret.getOrDefault(FileSystemNames.ACCESS, ""), FileSystemAccess.class);
+                Json.standard().readValue(secret.getOrDefault(FileSystemNames.ACCESS, ""), FileSystemAccess.class);
         URI url = URI.create(stored.url());
         String reached = url.getScheme() + "://" + tunnels.reach(url.getRawAuthority()) + url.getRawPath();
         return new FileSystemAccess(reached, stored.s3(), stored.passphrase(), true);

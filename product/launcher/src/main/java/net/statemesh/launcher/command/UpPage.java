@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Format;
 import net.statemesh.launcher.person.Typed;
 import net.statemesh.launcher.status.IsolationReport;
 import net.statemesh.launcher.up.UpResult;
+import net.statemesh.machine.Json;
 
 /** What {@code up} prints when the zone is ready. */
 final class UpPage {
@@ -21,8 +21,8 @@ final class UpPage {
 
     void print(Format format, UpResult result, String consoleUrl) {
         if (format.isDocument()) {
-            console.result(Documents.render(
-                    format, new ObjectMapper().<ObjectNode>valueToTree(result).put("console", consoleUrl)));
+            console.result(
+                    Documents.render(format, Json.<ObjectNode>tree(result).put("console", consoleUrl)));
             return;
         }
         result.isolationWarnings().forEach(warning -> console.result("  ! " + warning));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.rehearsal;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +24,9 @@ import net.statemesh.launcher.program.AgentProgram;
 import net.statemesh.launcher.program.MasterFile;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.machine.Json;
 import net.statemesh.storage.StorageConfig;
 import net.statemesh.storage.catalog.Voter;
-import net.statemesh.storage.wire.Json;
 import net.statemesh.tower.TowerConfig;
 
 /** {@code RehearsalZone FOLDER}: the files of a zone with one node that needs no network of its own: all of it on loopback. */
@@ -88,11 +87,11 @@ public final class RehearsalZone {
     /** The usual ports and folders may be those of a real node. */
     private static void keepStorageToItself(Path node, int port) throws IOException {
         Path file = node.resolve("storage.json");
-        StorageConfig usual = Json.read(Files.readAllBytes(file), StorageConfig.class);
+        StorageConfig usual = net.statemesh.storage.wire.Json.read(Files.readAllBytes(file), StorageConfig.class);
         Voter self = new Voter(NODE, LOOPBACK + ":" + port, LOOPBACK + ":" + freePort(port + 1));
         PrivateFile.write(
                 file,
-                Json.bytes(new StorageConfig(
+                net.statemesh.storage.wire.Json.bytes(new StorageConfig(
                         NODE,
                         self.address(),
                         LOOPBACK + ":0",
@@ -106,9 +105,8 @@ public final class RehearsalZone {
     }
 
     private static void takeAnyKubeletPort(Path agentFile) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        if (json.readTree(Files.readAllBytes(agentFile)) instanceof ObjectNode agent) {
-            PrivateFile.write(agentFile, json.writeValueAsBytes(agent.put("port", 0)));
+        if (Json.standard().readTree(Files.readAllBytes(agentFile)) instanceof ObjectNode agent) {
+            PrivateFile.write(agentFile, Json.standard().writeValueAsBytes(agent.put("port", 0)));
         }
     }
 

@@ -3,9 +3,7 @@ package net.statemesh.launcher.backup;
 
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +24,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.BillingConfig;
+import net.statemesh.machine.Json;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -40,9 +39,6 @@ final class Archive {
     private static final String LEDGER = "billing/" + BillingConfig.DUMP;
     private static final int MAX_MANIFEST_BYTES = 8 << 20;
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     /** Adds a file under a name that is relative to the zone's folder. */
     @FunctionalInterface
@@ -72,7 +68,7 @@ final class Archive {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(compressing(encrypting(file)), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-            byte[] json = JSON.writeValueAsBytes(manifest);
+            byte[] json = Json.tolerant().writeValueAsBytes(manifest);
             put(tar, MANIFEST, json.length, new ByteArrayInputStream(json));
             content.addTo((name, path) -> {
                 try (FileChannel source = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
@@ -167,7 +163,7 @@ final class Archive {
         if (first == null || !first.getName().equals(MANIFEST) || first.getSize() > MAX_MANIFEST_BYTES) {
             throw new IOException("it does not begin with " + MANIFEST);
         }
-        JsonNode json = JSON.readTree(tar.readAllBytes());
+        JsonNode json = Json.tolerant().readTree(tar.readAllBytes());
         if (!List.of(BackupManifest.FORMAT, BackupManifest.CONTROL_FORMAT)
                 .contains(json.path("format").asInt())) {
             throw unreadable(
@@ -176,7 +172,7 @@ final class Archive {
                     "it was written by another version of StateMesh",
                     "restore it with that version or a later one");
         }
-        return JSON.treeToValue(json, BackupManifest.class);
+        return Json.tolerant().treeToValue(json, BackupManifest.class);
     }
 
     private static StateMeshException unreadable(String sentence, String evidence, String next) {

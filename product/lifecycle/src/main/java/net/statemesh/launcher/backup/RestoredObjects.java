@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.backup;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -18,14 +17,13 @@ import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.kube.embedded.store.ObjectKey;
 import net.statemesh.kube.embedded.store.StoreFile;
+import net.statemesh.machine.Json;
 import net.statemesh.volumes.RestoredVolume;
 
 /** Prepares the objects of a backup for a zone in which time has passed since. */
 final class RestoredObjects {
     /** More than any zone writes between a backup and its restore. */
     private static final long SKIPPED_REVISIONS = 1_000_000_000;
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     private RestoredObjects() {}
 
@@ -48,7 +46,8 @@ final class RestoredObjects {
         try (StoreFile store = StoreFile.open(file)) {
             store.skipRevisions(SKIPPED_REVISIONS);
             for (ObjectKey key : store.keys("volumes." + ApiGroup.GROUP)) {
-                store.replace(key, JSON.writeValueAsBytes(protect((ObjectNode) JSON.readTree(store.read(key)), now)));
+                store.replace(
+                        key, Json.bytes(protect((ObjectNode) Json.standard().readTree(store.read(key)), now)));
             }
             if (hasNewChain) {
                 // the master would keep the old chain's election, whose epoch is higher than any of the new one

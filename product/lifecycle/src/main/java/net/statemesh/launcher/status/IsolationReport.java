@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.machine.Json;
 
 /** Warnings about nodes that do not enforce network policies, as {@code up}, {@code status} and {@code doctor} print them. */
 public final class IsolationReport {
@@ -20,8 +20,6 @@ public final class IsolationReport {
     public static final String REMEDY =
             "run the zone as root on Linux 5.15 or later with eBPF enabled and libbpf installed, then restart it;"
                     + " to run all projects without isolation: statemesh up --allow-unisolated";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private IsolationReport() {}
 
@@ -33,7 +31,7 @@ public final class IsolationReport {
                         .path(Annotations.WALLS)
                         .asText()
                         .equals("true"))
-                .map(node -> JSON.convertValue(node, Node.class))
+                .map(node -> Json.standard().convertValue(node, Node.class))
                 .toList();
         return nodes.isEmpty() ? List.of() : warnings(nodes, allowsUnisolated(api));
     }

@@ -3,7 +3,6 @@ package net.statemesh.launcher.up;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,6 +34,7 @@ import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.program.IngressProgram;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Unanswered;
+import net.statemesh.machine.Json;
 
 /** The application that a new zone starts with, deployed as a user would: by {@code apps deploy}. */
 final class Example {
@@ -177,7 +177,7 @@ final class Example {
         List<String> evidence = err.lines().toList();
         String sentence = "the example could not be deployed.";
         try {
-            JsonNode error = new ObjectMapper().readTree(out).path("error");
+            JsonNode error = Json.standard().readTree(out).path("error");
             sentence = "the example could not be deployed: "
                     + error.path("code").asText() + " " + error.path("message").asText();
         } catch (JsonProcessingException e) {

@@ -2,10 +2,7 @@
 package net.statemesh.launcher.invitation;
 
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.CharConversionException;
 import java.time.Instant;
@@ -21,6 +18,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.yaml.Encodings;
 import net.statemesh.launcher.invitation.Invitation.Agent;
+import net.statemesh.machine.Json;
 
 /** An invitation as text. Its values go into files that root's programs read, so each is checked; no error shows the token. Pure. */
 public final class InvitationJson {
@@ -38,16 +36,12 @@ public final class InvitationJson {
             "labels",
             "clusterDns",
             "signedKubelets");
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
 
     private InvitationJson() {}
 
     /** With the token's secret. */
     public static String write(Invitation invitation) {
-        ObjectNode json = JSON.createObjectNode()
+        ObjectNode json = Json.object()
                 .put("format", FORMAT)
                 .put("zone", invitation.zone())
                 .put("agent", invitation.agent().program())
@@ -111,7 +105,7 @@ public final class InvitationJson {
     private static JsonNode tree(byte[] content) {
         try {
             // mail and chat indent with spaces that do not break
-            JsonNode tree = JSON.readTree(Encodings.text(content).replace('\u00A0', ' '));
+            JsonNode tree = Json.strict().readTree(Encodings.text(content).replace('\u00A0', ' '));
             if (!tree.isObject()) {
                 throw malformed(tree.isMissingNode() ? "it is empty" : "it is not a JSON object");
             }

@@ -3,7 +3,7 @@ package net.statemesh.launcher.join;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,18 +12,17 @@ import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.machine.Json;
 
 /** What joining writes down about a machine, as JSON. None of it is secret. */
 final class NodeRecords {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .build();
+    private static final ObjectReader JSON =
+            Json.tolerant().reader(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
     private NodeRecords() {}
 
     static void write(Path file, Record value) {
-        PrivateFile.publish(file, JSON.valueToTree(value).toPrettyString() + "\n");
+        PrivateFile.publish(file, Json.tree(value).toPrettyString() + "\n");
     }
 
     static <T> Optional<T> read(Path file, Class<T> type) throws IOException {

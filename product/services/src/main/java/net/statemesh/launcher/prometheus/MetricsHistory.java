@@ -2,7 +2,6 @@
 package net.statemesh.launcher.prometheus;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -16,13 +15,13 @@ import java.util.TreeMap;
 import javax.net.ssl.SSLSocketFactory;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.machine.HttpCall;
+import net.statemesh.machine.Json;
 
 /** Reads the history of one application from Prometheus. The queries are fixed, so a caller cannot reach other projects' series. */
 public record MetricsHistory(Prometheus prometheus, InstantSource clock) {
     private static final int POINTS = 60;
     private static final int TIMEOUT_MILLIS = 25_000;
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Successive leaders report the same gauges, while each router reports its own requests. */
     private static final Map<String, String> QUERIES = Map.of(
@@ -42,8 +41,7 @@ public record MetricsHistory(Prometheus prometheus, InstantSource clock) {
         long to = clock.instant().getEpochSecond();
         long from = to - (Math.ceilDiv(span, step) - 1) * step;
         String selector = labels(project, application) + "[" + Math.max(step, 4 * Prometheus.SCRAPE_SECONDS) + "s]";
-        ObjectNode history =
-                JSON.createObjectNode().put("from", from).put("to", to).put("stepSeconds", step);
+        ObjectNode history = Json.object().put("from", from).put("to", to).put("stepSeconds", step);
         SSLSocketFactory tls =
                 MutualTls.of(prometheus.folder(), Prometheus.CLIENT).getSocketFactory();
         for (Map.Entry<String, String> query : new TreeMap<>(QUERIES).entrySet()) {
@@ -65,7 +63,9 @@ public record MetricsHistory(Prometheus prometheus, InstantSource clock) {
         URI url = URI.create(
                 "https://" + prometheus.address() + ":" + Prometheus.PORT + "/api/v1/query_range?" + parameters);
         try (HttpCall call = new HttpCall(url, TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {
-            return JSON.readTree(call.tls(tls).body(MAX_RESPONSE_BYTES)).at("/data/result/0/values");
+            return Json.standard()
+                    .readTree(call.tls(tls).body(MAX_RESPONSE_BYTES))
+                    .at("/data/result/0/values");
         }
     }
 }

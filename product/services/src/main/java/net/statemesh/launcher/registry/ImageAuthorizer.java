@@ -2,7 +2,6 @@
 package net.statemesh.launcher.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +15,10 @@ import net.statemesh.api.access.ImageRepository;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.identity.Subject;
+import net.statemesh.machine.Json;
 
 /** Authenticates callers and authorizes their scopes through the API server. Nothing is cached, so a revocation applies to the next token. */
 final class ImageAuthorizer {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NODE = "system:node:";
     private static final Pattern POD = Pattern.compile("([a-z0-9][a-z0-9-]*)/([a-z0-9][a-z0-9.-]*)");
     private static final List<String> CONTAINERS = List.of("containers", "initContainers", "ephemeralContainers");
@@ -139,6 +138,6 @@ final class ImageAuthorizer {
     }
 
     private static ObjectNode object(String apiVersion, String kind) {
-        return JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        return Json.object().put("apiVersion", apiVersion).put("kind", kind);
     }
 }

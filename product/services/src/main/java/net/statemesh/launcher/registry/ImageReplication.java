@@ -20,6 +20,7 @@ import net.statemesh.images.RegistryReplica;
 import net.statemesh.images.RegistryStorage;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.machine.HttpCall;
+import net.statemesh.machine.Json;
 
 /** Copies images from the registries of other control machines. Deletions are not copied, because each machine collects its own garbage. */
 public final class ImageReplication {
@@ -69,7 +70,7 @@ public final class ImageReplication {
     public void pull(String peer) throws IOException {
         ReplicaServer.Index index;
         try (InputStream body = get(peer, ReplicaServer.INDEX)) {
-            index = ReplicaServer.JSON.readValue(body, ReplicaServer.Index.class);
+            index = Json.standard().readValue(body, ReplicaServer.Index.class);
         }
         Set<RegistryReplica.Link> done = copied.computeIfAbsent(peer, _ -> new HashSet<>());
         done.retainAll(new HashSet<>(index.links()));

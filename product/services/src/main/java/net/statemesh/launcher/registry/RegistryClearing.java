@@ -2,7 +2,6 @@
 package net.statemesh.launcher.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,6 +28,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.images.RegistryStorage;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.install.Change.Action;
 
@@ -43,7 +43,6 @@ public final class RegistryClearing implements AutoCloseable {
             List.of(RELEASES, "/apis/" + ApiGroup.API_VERSION + "/applications", "/api/v1/pods");
     private static final int PAGE = 500;
     private static final String NOTHING = "";
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Between a push and the application that names the image. */
     private static final Duration DEPLOY = Duration.ofSeconds(4);
 
@@ -189,8 +188,9 @@ public final class RegistryClearing implements AutoCloseable {
     }
 
     private JsonNode page(String kind, int limit, String from) throws IOException {
-        return JSON.readTree(
-                client.raw(kind + "?limit=" + limit + "&continue=" + URLEncoder.encode(from, StandardCharsets.UTF_8)));
+        return Json.standard()
+                .readTree(client.raw(
+                        kind + "?limit=" + limit + "&continue=" + URLEncoder.encode(from, StandardCharsets.UTF_8)));
     }
 
     private Set<String> images(String json) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.registry;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +16,7 @@ import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Subject;
 import net.statemesh.images.Digest;
 import net.statemesh.images.RegistryReplica;
+import net.statemesh.machine.Json;
 
 /** Serves the links and blobs of this machine's registry to the other control machines. */
 public final class ReplicaServer implements AutoCloseable {
@@ -24,7 +24,6 @@ public final class ReplicaServer implements AutoCloseable {
 
     static final String INDEX = "/v1/index";
     static final String BLOBS = "/v1/blobs/";
-    static final ObjectMapper JSON = new ObjectMapper();
 
     /** A large layer takes hours over a slow link. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofDays(1);
@@ -54,7 +53,7 @@ public final class ReplicaServer implements AutoCloseable {
         }
         String path = exchange.getRequestURI().getPath();
         if (path.equals(INDEX)) {
-            return Response.of(200, Map.of(), JSON.writeValueAsBytes(images.index()));
+            return Response.of(200, Map.of(), Json.standard().writeValueAsBytes(images.index()));
         }
         if (path.startsWith(BLOBS)) {
             Path blob = images.blob(new Digest(path.substring(BLOBS.length())));

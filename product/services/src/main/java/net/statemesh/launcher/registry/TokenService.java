@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.registry;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.prometheus.MetricsHistory;
+import net.statemesh.machine.Json;
 
 /** Exchanges a client certificate of the zone CA, or a token of the zone's API, for a short-lived registry token. */
 public final class TokenService implements AutoCloseable {
@@ -42,7 +42,6 @@ public final class TokenService implements AutoCloseable {
     /** Further requests wait, up to the limit on connections. */
     private static final int MAX_CONCURRENT_REVIEWS = 8;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger LOG = Logger.getLogger(TokenService.class.getName());
 
     private final ImageAuthorizer authorizer;
@@ -94,7 +93,7 @@ public final class TokenService implements AutoCloseable {
 
     /** Uses the registry's own error format, which clients print. */
     private static Response error(int status, String code, String message) {
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = Json.object();
         body.putArray("errors").addObject().put("code", code).put("message", message);
         return Response.json(status, body.toString());
     }
@@ -145,7 +144,7 @@ public final class TokenService implements AutoCloseable {
         String token = signer.sign(caller.name(), granted, now, lifetime);
         return Response.json(
                 200,
-                JSON.createObjectNode()
+                Json.object()
                         .put("token", token)
                         .put("access_token", token)
                         .put("expires_in", lifetime.toSeconds())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.registry;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -14,14 +13,14 @@ import java.util.List;
 import java.util.UUID;
 import net.statemesh.identity.Identity;
 import net.statemesh.images.Registry;
+import net.statemesh.machine.Json;
 
 /** Signs registry tokens: JWTs with ES256 (RFC 7518, section 3.4) that carry the signer's certificate in {@code x5c}. */
 record TokenSigner(Identity identity) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Base64.Encoder BASE64_URL = Base64.getUrlEncoder().withoutPadding();
 
     String sign(String subject, List<Scope> access, Instant now, Duration lifetime) {
-        ObjectNode claims = JSON.createObjectNode()
+        ObjectNode claims = Json.object()
                 .put("iss", TokenService.ISSUER)
                 .put("aud", Registry.ZONE_SERVICE)
                 .put("sub", subject)
@@ -35,7 +34,7 @@ record TokenSigner(Identity identity) {
             scope.actions().forEach(entry.putArray("actions")::add);
         }
         try {
-            ObjectNode header = JSON.createObjectNode().put("typ", "JWT").put("alg", "ES256");
+            ObjectNode header = Json.object().put("typ", "JWT").put("alg", "ES256");
             header.putArray("x5c")
                     .add(Base64.getEncoder()
                             .encodeToString(identity.certificate().getEncoded()));

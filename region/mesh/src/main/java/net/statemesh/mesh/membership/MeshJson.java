@@ -4,23 +4,21 @@ package net.statemesh.mesh.membership;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 
 /**
  * The JSON form of the mesh's files and messages. Unknown fields are ignored, so that machines can be upgraded one at a
  * time.
  */
 public final class MeshJson {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = Json.strict()
+            .rebuild()
             .addMixIn(Ipv4Range.class, RangeAsText.class)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     abstract static class RangeAsText {
@@ -37,11 +35,7 @@ public final class MeshJson {
     private MeshJson() {}
 
     public static byte[] write(Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.bytes(MAPPER, value);
     }
 
     public static <T> T read(byte[] json, Class<T> type) throws IOException {

@@ -6,8 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import net.statemesh.machine.Json;
 
 /**
  * Encodes records as CBOR (RFC 8949). The names of records and of their components are part of the stored format and of
@@ -26,18 +25,10 @@ public final class Cbor {
     private Cbor() {}
 
     public static Bytes encode(Object value) {
-        try {
-            return new Bytes(MAPPER.writeValueAsBytes(value));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Bytes(Json.bytes(MAPPER, value));
     }
 
     public static <T> T decode(Bytes encoded, Class<T> type) {
-        try {
-            return MAPPER.readValue(encoded.array(), type);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.read(MAPPER, encoded.array(), type);
     }
 }

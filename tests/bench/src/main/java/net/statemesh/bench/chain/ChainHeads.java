@@ -3,16 +3,15 @@ package net.statemesh.bench.chain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.concurrent.CompletionStage;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Tells a witness of each block that a node announces, for as long as the node lives. */
 final class ChainHeads implements WebSocket.Listener {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final ChainNode node;
@@ -46,7 +45,7 @@ final class ChainHeads implements WebSocket.Listener {
 
     private void heard(String message) {
         try {
-            JsonNode head = JSON.readTree(message).path("params").path("result");
+            JsonNode head = Json.standard().readTree(message).path("params").path("result");
             if (head.has("hash")) {
                 witness.block(node, number(head.get("number")), head.get("hash").textValue());
             }

@@ -2,7 +2,6 @@
 package net.statemesh.bench.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,14 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import net.statemesh.evm.type.Bytes;
+import net.statemesh.machine.Json;
 
 /**
  * As much of a client as a load needs. Any thread may call. It shares the processors with what is measured, so it blocks on the JDK's old
  * connections: the new client hands each request from thread to thread.
  */
 final class RpcClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final URI uri;
 
     RpcClient(URI uri) {
@@ -67,7 +65,7 @@ final class RpcClient {
             out.write(body);
         }
         try (InputStream in = connection.getInputStream()) {
-            return JSON.readTree(in.readAllBytes());
+            return Json.standard().readTree(in.readAllBytes());
         }
     }
 }

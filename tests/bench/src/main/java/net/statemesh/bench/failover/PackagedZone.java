@@ -2,7 +2,6 @@
 package net.statemesh.bench.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.Json;
 
 /** A zone of {@code statemesh up}. */
 final class PackagedZone implements LossyZone {
@@ -39,7 +39,7 @@ final class PackagedZone implements LossyZone {
 
     /** With SIGKILL; the supervisor starts it again. */
     void killProcess(String component) throws IOException {
-        long pid = new ObjectMapper()
+        long pid = Json.standard()
                 .readTree(product.folder().resolve("run/" + component + ".json").toFile())
                 .path("pid")
                 .asLong();

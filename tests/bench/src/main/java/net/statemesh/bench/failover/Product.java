@@ -2,7 +2,6 @@
 package net.statemesh.bench.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -12,11 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.SystemProgram;
 
 /** The packaged product with a home of its own, and programs beside it; the home is gone when it is closed. */
 public final class Product implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path ROOT = Path.of(System.getProperty("statemesh.root", "."));
 
     private static final Duration LIMIT = Duration.ofHours(1);
@@ -38,7 +37,7 @@ public final class Product implements AutoCloseable {
 
     /** Runs a command on this zone; the JSON it prints. */
     public JsonNode statemesh(String... arguments) throws IOException {
-        return JSON.readTree(text(arguments));
+        return Json.standard().readTree(text(arguments));
     }
 
     /** Runs a command on this zone; what it prints. */

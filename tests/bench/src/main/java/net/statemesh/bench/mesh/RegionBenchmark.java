@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bench.mesh;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 import net.statemesh.gateway.lab.LabPod;
 import net.statemesh.gateway.lab.LabZone;
+import net.statemesh.machine.Json;
 import net.statemesh.mesh.lab.Lab;
 import net.statemesh.mesh.lab.Machine;
 import net.statemesh.mesh.membership.WireGuardSecret;
@@ -90,7 +90,7 @@ public final class RegionBenchmark implements Benchmark {
         for (int round = 0; round < ROUNDS; round++) {
             for (int turn = 0; turn < paths.size(); turn++) {
                 int path = (round + turn) % paths.size();
-                megabits[path][round] = new ObjectMapper()
+                megabits[path][round] = Json.standard()
                                 .readTree(paths.get(path).call())
                                 .requiredAt("/end/sum_received/bits_per_second")
                                 .asDouble()

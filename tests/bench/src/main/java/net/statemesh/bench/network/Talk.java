@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bench.network;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.datapath.traffic.NetworkNamespace;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.SystemProgram;
 
 /** What can be measured between the two of a scene. */
@@ -44,7 +44,7 @@ enum Talk {
                     scene.address(),
                     "--port",
                     Ports.IPERF + "");
-            return new ObjectMapper()
+            return Json.standard()
                             .readTree(said)
                             .at("/end/sum_received/bits_per_second")
                             .asDouble()

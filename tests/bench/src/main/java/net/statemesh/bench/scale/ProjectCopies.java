@@ -2,7 +2,6 @@
 package net.statemesh.bench.scale;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,6 +26,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.Json;
 
 /**
  * Copies the stored objects of a project that was deployed through the API straight into etcd, as a restore does. The API server needs so much CPU
@@ -34,7 +34,6 @@ import net.statemesh.machine.Ipv4Range;
  * would repair a copy of which they have seen only a part.
  */
 final class ProjectCopies {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String UID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String OWN = "/apis/" + ApiGroup.API_VERSION;
     private static final String NETWORKING = "/apis/networking.k8s.io/v1";
@@ -118,7 +117,7 @@ final class ProjectCopies {
     }
 
     private void read(List<Stored> objects, String prefix, String path) throws IOException {
-        JsonNode list = JSON.readTree(client.raw(path));
+        JsonNode list = Json.standard().readTree(client.raw(path));
         if (list.path("items").isEmpty()) {
             throw new IOException("there is nothing to copy at " + path);
         }
@@ -185,8 +184,7 @@ final class ProjectCopies {
                     .map(field -> object.at(field).asText())
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("/"));
-            requests.append(
-                    "put /registry/%s/%s %s\n".formatted(stored.prefix(), path, JSON.valueToTree(object.toString())));
+            requests.append("put /registry/%s/%s %s\n".formatted(stored.prefix(), path, Json.tree(object.toString())));
         }
     }
 
@@ -207,7 +205,7 @@ final class ProjectCopies {
 
     private static JsonNode parse(String json) {
         try {
-            return JSON.readTree(json);
+            return Json.standard().readTree(json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bench.scale;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.datapath.traffic.NetworkNamespace;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.SystemProgram;
 
 /** The CPU time and memory of a zone's processes. A process that has restarted fails the measurement. */
@@ -63,7 +63,7 @@ final class Services {
             Path record =
                     zoneFolder.resolve("nodes/%s/var/lib/statemesh/services/run/%s.json".formatted(machine, name));
             if (Files.exists(record)) {
-                ProcessHandle.of(new ObjectMapper()
+                ProcessHandle.of(Json.standard()
                                 .readTree(record.toFile())
                                 .path("pid")
                                 .asLong())

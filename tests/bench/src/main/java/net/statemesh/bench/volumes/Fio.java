@@ -2,11 +2,11 @@
 package net.statemesh.bench.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 
 /** Runs fio on one target, which its options describe. */
 record Fio(List<String> target) {
@@ -53,6 +53,6 @@ record Fio(List<String> target) {
                         List.of(load))
                 .flatMap(List::stream)
                 .toArray());
-        return new ObjectMapper().readTree(output.substring(output.indexOf('{')));
+        return Json.standard().readTree(output.substring(output.indexOf('{')));
     }
 }

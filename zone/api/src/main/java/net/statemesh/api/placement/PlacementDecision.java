@@ -4,7 +4,6 @@ package net.statemesh.api.placement;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.Annotations;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +47,6 @@ public record PlacementDecision(
         List<Tally> reasons,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> advice,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Preemption preemption) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /**
      * The result for one node.
      *
@@ -128,18 +126,14 @@ public record PlacementDecision(
         try {
             return annotation == null || annotation.isBlank()
                     ? Optional.empty()
-                    : Optional.ofNullable(JSON.readValue(annotation, PlacementDecision.class));
+                    : Optional.ofNullable(Json.standard().readValue(annotation, PlacementDecision.class));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
     }
 
     public String json() {
-        try {
-            return JSON.writeValueAsString(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts and numbers cannot be written as JSON", e);
-        }
+        return Json.text(this);
     }
 
     private static String text(@Nullable String text) {

@@ -3,10 +3,10 @@ package net.statemesh.api.traffic;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.machine.Json;
 
 /**
  * One router's request rates for applications that scale by requests or to zero. Each router writes one key of the
@@ -25,8 +25,6 @@ public record TrafficReport(long number, Map<String, Double> requestsPerSecond, 
     /** The limit on the applications in one report. */
     public static final int MAX_APPLICATIONS = 2000;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public TrafficReport {
         requestsPerSecond = Map.copyOf(requestsPerSecond);
     }
@@ -34,13 +32,13 @@ public record TrafficReport(long number, Map<String, Double> requestsPerSecond, 
     /** Returns empty for malformed text. */
     public static Optional<TrafficReport> parse(String text) {
         try {
-            return Optional.ofNullable(JSON.readValue(text, TrafficReport.class));
+            return Optional.ofNullable(Json.standard().readValue(text, TrafficReport.class));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
     }
 
     public String text() {
-        return JSON.valueToTree(this).toString();
+        return Json.tree(this).toString();
     }
 }

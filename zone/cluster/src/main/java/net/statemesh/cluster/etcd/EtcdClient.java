@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.etcd;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.Executable;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.SystemProgram;
 
 /**
@@ -18,8 +18,6 @@ import net.statemesh.machine.SystemProgram;
  * {@link ClusterErrors#ETCD_FAILED}.
  */
 public final class EtcdClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final List<String> etcdctl;
 
     EtcdClient(Path binaries, Path pki, String address) {
@@ -37,7 +35,8 @@ public final class EtcdClient {
     }
 
     public List<EtcdMember> members() throws IOException {
-        return JSON.readTree(run("list its members", command("member", "list", "--write-out=json")))
+        return Json.standard()
+                .readTree(run("list its members", command("member", "list", "--write-out=json")))
                 .path("members")
                 .valueStream()
                 .map(member -> new EtcdMember(

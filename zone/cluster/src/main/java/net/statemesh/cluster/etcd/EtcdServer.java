@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.etcd;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import net.statemesh.cluster.Sha256;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 
 /**
  * The etcd member of a control machine. Clients and peers need a certificate of etcd's own CA, so a node's certificate
@@ -37,8 +37,6 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
     /** More than any zone writes. */
     private static final long REVISIONS_PER_SECOND = 100_000;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public static String clientUrl(String address) {
         return "https://" + address + ":" + CLIENT_PORT;
     }
@@ -60,7 +58,7 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
      * @param peers the addresses of the other members by name, for a member that joins
      */
     public Service configure(boolean mayFound, Map<String, String> peers) throws IOException {
-        ObjectNode config = JSON.createObjectNode()
+        ObjectNode config = Json.object()
                 .put("name", name)
                 .put("data-dir", data().toString())
                 .put("listen-client-urls", clientUrl("0.0.0.0"))
@@ -87,7 +85,10 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
         config.put("initial-cluster-state", mayFound ? "new" : "existing")
                 .put("initial-cluster", initialCluster(peers));
         Path file = home.resolve("etcd.json");
-        AtomicFile.write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(config), AtomicFile.OWNER_ONLY);
+        AtomicFile.write(
+                file,
+                Json.standard().writerWithDefaultPrettyPrinter().writeValueAsBytes(config),
+                AtomicFile.OWNER_ONLY);
         return new Service(
                         SERVICE,
                         "StateMesh zone: etcd",

@@ -2,7 +2,6 @@
 package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -23,13 +22,13 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.RegionalHosts;
+import net.statemesh.machine.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Follows the {@link RegionalHosts}, from the moment that the zone's settings name a region. */
 final class RegionWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegionWatch.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final SharedIndexInformer<ConfigMap> informer;
     private final Consumer<String> changed;
@@ -91,7 +90,7 @@ final class RegionWatch implements AutoCloseable {
             return;
         }
         try {
-            RegionalHosts latest = JSON.readValue(json, RegionalHosts.class);
+            RegionalHosts latest = Json.standard().readValue(json, RegionalHosts.class);
             Set<String> before = hosts.domain().isEmpty() ? Set.of("") : byApplication.keySet();
             byApplication = latest.hosts().entrySet().stream()
                     .collect(Collectors.toMap(

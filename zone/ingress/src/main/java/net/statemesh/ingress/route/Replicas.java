@@ -2,7 +2,6 @@
 package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,11 +16,10 @@ import net.statemesh.api.Sidecars;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.ReplicaPorts;
+import net.statemesh.machine.Json;
 
 /** Determines whether and where a pod can receive requests. */
 final class Replicas {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private Replicas() {}
 
     /** Whether the pod has an IP address and is neither finished nor terminating. */
@@ -82,7 +80,7 @@ final class Replicas {
             return Optional.of(entrypoint.port());
         }
         try {
-            return JSON.readValue(ports, ReplicaPorts.class).portFor(entrypoint);
+            return Json.standard().readValue(ports, ReplicaPorts.class).portFor(entrypoint);
         } catch (JsonProcessingException e) {
             return Optional.of(entrypoint.port());
         }

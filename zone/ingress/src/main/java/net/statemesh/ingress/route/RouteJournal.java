@@ -2,7 +2,6 @@
 package net.statemesh.ingress.route;
 
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RouteJournal {
     private static final Logger LOG = LoggerFactory.getLogger(RouteJournal.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private long sizeBytes;
@@ -43,7 +42,7 @@ final class RouteJournal {
         boolean cut = sizeBytes > 0 && !endsWithLine();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                changes.add(JSON.readValue(line, SavedRoutes.class));
+                changes.add(Json.standard().readValue(line, SavedRoutes.class));
             }
         } catch (JacksonException e) {
             LOG.warn(
@@ -68,7 +67,7 @@ final class RouteJournal {
 
     /** Appends a line and syncs it to disk. */
     void append(SavedRoutes change) throws IOException {
-        byte[] json = JSON.writeValueAsBytes(change);
+        byte[] json = Json.standard().writeValueAsBytes(change);
         ByteBuffer line =
                 ByteBuffer.allocate(json.length + 1).put(json).put((byte) '\n').flip();
         try (FileChannel channel = FileChannel.open(

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RouteStore {
     private static final Logger LOG = LoggerFactory.getLogger(RouteStore.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final long SMALL_JOURNAL_BYTES = 1 << 20;
 
     private final Path file;
@@ -42,7 +41,7 @@ public final class RouteStore {
             return;
         }
         try {
-            apply(JSON.readValue(file.toFile(), SavedRoutes.class));
+            apply(Json.standard().readValue(file.toFile(), SavedRoutes.class));
             wholeBytes = Files.size(file);
             for (SavedRoutes change : journal.read()) {
                 apply(change);
@@ -97,7 +96,7 @@ public final class RouteStore {
      * snapshot, which can restore older routes until the next sync.
      */
     private void saveWhole() throws IOException {
-        byte[] bytes = JSON.writeValueAsBytes(routes.saved());
+        byte[] bytes = Json.standard().writeValueAsBytes(routes.saved());
         AtomicFile.write(file, bytes, AtomicFile.OWNER_ONLY);
         wholeBytes = bytes.length;
         journal.clear();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.bucket;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.bucket.ServerDeclaration;
 import net.statemesh.zone.plan.bucket.ServerReport;
 
@@ -25,7 +25,6 @@ final class ServerClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_RESPONSE_BYTES = 256 << 10;
     private static final int MAX_MESSAGE_CHARS = 200;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final BoundedHttpClient http = new BoundedHttpClient(
             options -> options.proxy(HttpClient.Builder.NO_PROXY).connectTimeout(CONNECT_TIMEOUT));
@@ -46,7 +45,7 @@ final class ServerClient implements AutoCloseable {
     ServerReport declare(Target server, ServerDeclaration declaration) throws IOException, InterruptedException {
         return send(request(server, "declaration")
                 .header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(declaration))));
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(Json.standard().writeValueAsBytes(declaration))));
     }
 
     /** Returns {@code http://ADDRESS:PORT}. */
@@ -67,7 +66,7 @@ final class ServerClient implements AutoCloseable {
                     + body.substring(0, Math.min(body.length(), MAX_MESSAGE_CHARS))
                             .replaceAll("\\p{Cntrl}", " "));
         }
-        return Optional.ofNullable(JSON.readValue(body, ServerReport.class))
+        return Optional.ofNullable(Json.standard().readValue(body, ServerReport.class))
                 .orElseThrow(() -> new IOException("the response is empty"));
     }
 

@@ -2,7 +2,6 @@
 package net.statemesh.zone.health;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -22,6 +21,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
 import net.statemesh.health.protocol.DatagramKey;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.exact.ServerSideApply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,6 @@ final class HealthSecrets {
     private static final PatchContext APPLY = ServerSideApply.as(COMPONENT);
 
     private final KubernetesClient client;
-    private final ObjectMapper json = new ObjectMapper();
 
     HealthSecrets(KubernetesClient client) {
         this.client = client;
@@ -82,7 +81,8 @@ final class HealthSecrets {
             if (secret.getData() != null && secret.getData().containsKey(HealthDocument.KEY)) {
                 try {
                     documents.put(
-                            node(secret), json.readValue(decoded(secret, HealthDocument.KEY), HealthDocument.class));
+                            node(secret),
+                            Json.standard().readValue(decoded(secret, HealthDocument.KEY), HealthDocument.class));
                 } catch (JsonProcessingException e) {
                     LOG.warn("secret={} is not a health document", name);
                 }
@@ -101,15 +101,10 @@ final class HealthSecrets {
     }
 
     void write(String node, HealthDocument document) {
-        try {
-            Secret secret = secret(
-                    HealthDocument.secretName(node),
-                    Map.of(HealthDocument.KEY, encoded(json.writeValueAsString(document))));
-            secret.getMetadata().setAnnotations(Map.of(Annotations.NODE, node));
-            apply(secret);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a health document is always JSON", e);
-        }
+        Secret secret =
+                secret(HealthDocument.secretName(node), Map.of(HealthDocument.KEY, encoded(Json.text(document))));
+        secret.getMetadata().setAnnotations(Map.of(Annotations.NODE, node));
+        apply(secret);
     }
 
     /** Lets a node, and no other, read its document. */

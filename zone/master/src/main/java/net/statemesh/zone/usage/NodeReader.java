@@ -2,7 +2,6 @@
 package net.statemesh.zone.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -18,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads one JSON document from each node. Nodes are not trusted, so the time and size of a response are limited. */
 public final class NodeReader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReader.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration CACHED = Duration.ofSeconds(5);
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -60,7 +59,7 @@ public final class NodeReader implements AutoCloseable {
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("status " + response.statusCode());
             }
-            return JSON.readTree(response.body());
+            return Json.standard().readTree(response.body());
         } catch (IOException | InterruptedException | RuntimeException e) {
             LOG.debug("event=usage-not-read url={}", request.uri(), e);
             return MissingNode.getInstance();

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build.protocol;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import net.statemesh.machine.Json;
 
 /**
  * One message on a {@link BuildChannel}.
@@ -39,15 +38,12 @@ public record Frame(Type type, int connection, byte[] content) {
         FAILURE
     }
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     public static Frame text(Type type, String text) {
         return new Frame(type, 0, text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static Frame json(Type type, Object value) {
-        return text(type, JSON.valueToTree(value).toString());
+        return text(type, Json.tree(value).toString());
     }
 
     public String text() {
@@ -55,7 +51,7 @@ public record Frame(Type type, int connection, byte[] content) {
     }
 
     public <T> T json(Class<T> as) throws IOException {
-        T value = JSON.readValue(content, as);
+        T value = Json.tolerant().readValue(content, as);
         if (value == null) {
             throw new IOException("a message of type " + type + " is empty");
         }

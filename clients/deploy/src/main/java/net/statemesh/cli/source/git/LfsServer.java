@@ -7,8 +7,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import net.statemesh.images.Digest;
 import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Json;
 
 /**
  * A client of one repository's Git LFS server (Git LFS Batch API, basic transfers). The server's address follows from
@@ -48,7 +49,6 @@ final class LfsServer implements AutoCloseable {
     private static final int MAX_MESSAGE_CHARS = 200;
     private static final int MAX_REDIRECTS = 5;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String endpoint;
     private final GitAddress address;
@@ -89,7 +89,7 @@ final class LfsServer implements AutoCloseable {
 
     /** Asks where the files of the following downloads are. */
     void locate(List<LfsFiles.Pointer> pointers) throws IOException {
-        ObjectNode body = JSON.createObjectNode().put("operation", "download");
+        ObjectNode body = Json.object().put("operation", "download");
         ArrayNode objects = body.putArray("objects");
         pointers.forEach(
                 pointer -> objects.addObject().put("oid", pointer.oid()).put("size", pointer.sizeBytes()));
@@ -100,7 +100,8 @@ final class LfsServer implements AutoCloseable {
                 BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
         located.clear();
         try {
-            JSON.readTree(response)
+            Json.standard()
+                    .readTree(response)
                     .path("objects")
                     .forEach(object -> located.put(object.path("oid").asText(), object));
         } catch (JsonProcessingException e) {
@@ -110,7 +111,7 @@ final class LfsServer implements AutoCloseable {
 
     /** Overwrites the pointer, so that the file keeps its mode. */
     void download(LfsFiles.Pointer pointer) throws IOException {
-        JsonNode object = located.getOrDefault(pointer.oid(), JSON.missingNode());
+        JsonNode object = located.getOrDefault(pointer.oid(), MissingNode.getInstance());
         JsonNode action = object.at("/actions/download");
         if (!action.has("href")) {
             String message = object.at("/error/message").asText("it gives no reason");

@@ -3,7 +3,6 @@ package net.statemesh.kube.embedded.object;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -87,11 +86,7 @@ public final class Json {
     }
 
     public static byte[] bytes(JsonNode tree) {
-        try {
-            return MAPPER.writeValueAsBytes(tree);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return net.statemesh.machine.Json.bytes(MAPPER, tree);
     }
 
     /** Returns a factory that creates equal nodes for equal numbers. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -31,12 +29,12 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.ReplicaPorts;
 import net.statemesh.api.application.Requirements;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.vm.MigrationPods;
 import net.statemesh.zone.plan.vm.VmPods;
 
 /** Builds the pods of one revision of an application. */
 public final class PodBlueprint {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** RFC 1123. */
     private static final int MAX_HOST_NAME = 63;
     /**
@@ -93,7 +91,7 @@ public final class PodBlueprint {
                         .withAnnotations(spec.annotations())
                         .addToAnnotations(PlacementDemands.annotations(spec))
                         .addToAnnotations(ContainerOverrides.annotations(spec))
-                        .addToAnnotations(Annotations.PORTS, json(ReplicaPorts.of(spec)))
+                        .addToAnnotations(Annotations.PORTS, Json.text(ReplicaPorts.of(spec)))
                         .build())
                 .withSpec(VmPods.adapt(application, podSpec(spec)))
                 .editSpec()
@@ -121,14 +119,6 @@ public final class PodBlueprint {
                     .addToRequests(Gpus.RESOURCE, devices)
                     .addToLimits(Gpus.RESOURCE, devices)
                     .build());
-        }
-    }
-
-    private static String json(ReplicaPorts ports) {
-        try {
-            return JSON.writeValueAsString(ports);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record cannot be written as JSON", e);
         }
     }
 

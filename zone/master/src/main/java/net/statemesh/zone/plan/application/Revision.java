@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -12,6 +11,7 @@ import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Priority;
+import net.statemesh.machine.Json;
 
 /**
  * The hash that distinguishes the pods of different specs.
@@ -23,7 +23,8 @@ public final class Revision {
     static final int LENGTH = 5;
 
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
-    private static final JsonMapper CANONICAL = JsonMapper.builder()
+    private static final JsonMapper CANONICAL = Json.standard()
+            .rebuild()
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
@@ -51,11 +52,7 @@ public final class Revision {
         relevant.addAll(spec.secrets());
         relevant.addAll(spec.scratch());
         relevant.addAll(spec.shared());
-        try {
-            return letters(sha256(CANONICAL.writeValueAsBytes(relevant)));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record cannot be written as JSON", e);
-        }
+        return letters(sha256(Json.bytes(CANONICAL, relevant)));
     }
 
     private static String letters(byte[] digest) {

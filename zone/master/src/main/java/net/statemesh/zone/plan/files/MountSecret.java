@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.files;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
@@ -14,6 +11,7 @@ import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.files.ServicePod;
+import net.statemesh.machine.Json;
 
 /**
  * The Secret with which the metadata service and the nodes open a file system.
@@ -21,15 +19,9 @@ import net.statemesh.api.files.ServicePod;
  * @param version changes whenever the entries do
  */
 public record MountSecret(Map<String, String> entries, String version) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Parses the entry {@link FileSystemNames#ACCESS}. A project's owner can damage it, and it is then empty. */
     public static JsonNode access(String entry) {
-        try {
-            return JSON.readTree(entry);
-        } catch (JsonProcessingException _) {
-            return JSON.missingNode();
-        }
+        return Json.treeOrMissing(entry);
     }
 
     /** Returns the passphrase with which the file system runs, or an empty text. */
@@ -74,8 +66,7 @@ public record MountSecret(Map<String, String> entries, String version) {
     }
 
     private static ObjectNode s3(String region, String accessKey, String secretKey) {
-        return JsonNodeFactory.instance
-                .objectNode()
+        return Json.object()
                 .put("region", region)
                 .put("accessKey", accessKey)
                 .put("secretKey", secretKey)
@@ -88,8 +79,7 @@ public record MountSecret(Map<String, String> entries, String version) {
             FileSystem fileSystem, String url, ObjectNode s3, Map<String, String> keys) {
         ObjectMeta metadata = fileSystem.getMetadata();
         // Every connection starts in a pod's network namespace, whose guards decide what is reachable.
-        ObjectNode access = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode access = Json.object()
                 .put("url", url)
                 .put("passphrase", line(keys, FileSystemNames.PASSPHRASE))
                 .put("privateEndpoints", true)

@@ -2,10 +2,10 @@
 package net.statemesh.zone.plan.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.LabelSelectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,6 @@ record Attachment(
             return spec.path("protocol").asText().equals("HTTPS");
         }
     }
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Attaches a route, given the labels of its namespace. */
     static Attachment of(JsonNode route, JsonNode parent, JsonNode gateway, Map<String, String> labels) {
@@ -107,7 +105,7 @@ record Attachment(
             case "Selector" ->
                 namespaces.has("selector")
                         && LabelSelectors.matches(
-                                JSON.convertValue(namespaces.path("selector"), LabelSelector.class), labels);
+                                Json.standard().convertValue(namespaces.path("selector"), LabelSelector.class), labels);
             default -> false;
         };
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.vm;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
@@ -17,6 +16,7 @@ import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
+import net.statemesh.machine.Json;
 
 /**
  * Builds the Application that runs a virtual machine.
@@ -25,8 +25,6 @@ import net.statemesh.api.vm.VmSpec;
  *     image.
  */
 record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, boolean importOnly) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private static final int EXIT_SECONDS = 10;
 
     /** By KubeVirt's convention, the file in a disk image belongs to this user. */
@@ -126,7 +124,7 @@ record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, bool
                 spec.sshKeys());
         return Stream.concat(
                         Stream.of(new Mounts.File(
-                                RunnerPod.CONFIG, JSON.valueToTree(config).toString(), null, null, false)),
+                                RunnerPod.CONFIG, Json.tree(config).toString(), null, null, false)),
                         spec.disks().stream()
                                 .map(disk -> new Mounts.File(
                                         RunnerPod.SIZES + "/" + disk.name(),

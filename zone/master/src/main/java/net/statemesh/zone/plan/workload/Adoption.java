@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.workload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.LabelSelectors;
 
 /** Adopts the orphans that match an owner's selector, and releases its objects that no longer match. */
 public final class Adoption {
-    private static final ObjectMapper COPIES = new ObjectMapper();
-
     private Adoption() {}
 
     /**
@@ -45,7 +43,7 @@ public final class Adoption {
         if (controlled) {
             owners.add(Metadata.asController(owner));
         }
-        T changed = COPIES.convertValue(COPIES.valueToTree(object), kind);
+        T changed = Json.standard().convertValue(Json.tree(object), kind);
         changed.getMetadata().setOwnerReferences(owners);
         return new Write.Update(object, changed);
     }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,16 +84,16 @@ public final class Revisions {
     }
 
     public static PodTemplateSpec template(ControllerRevision revision) {
-        JsonNode data = Templates.JSON.valueToTree(revision.getData());
+        JsonNode data = Json.tree(revision.getData());
         return data.at("/spec/template") instanceof ObjectNode template
-                ? Templates.JSON.convertValue(template.without(DIRECTIVE), PodTemplateSpec.class)
+                ? Json.standard().convertValue(template.without(DIRECTIVE), PodTemplateSpec.class)
                 : new PodTemplateSpec();
     }
 
     /** A revision's data is the patch that restores the template. */
     private ControllerRevision revision(PodTemplateSpec template, String hash, long number) {
-        ObjectNode replacing = Templates.JSON.valueToTree(template);
-        Map<?, ?> patch = Templates.JSON.convertValue(replacing.put(DIRECTIVE, "replace"), Map.class);
+        ObjectNode replacing = Json.tree(template);
+        Map<?, ?> patch = Json.standard().convertValue(replacing.put(DIRECTIVE, "replace"), Map.class);
         ControllerRevision revision = new ControllerRevisionBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())

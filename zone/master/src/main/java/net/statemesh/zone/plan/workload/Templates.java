@@ -2,7 +2,6 @@
 package net.statemesh.zone.plan.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.nio.charset.StandardCharsets;
@@ -10,14 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.application.Revision;
 
 /** Hashes pod templates and derives names from the hashes. */
 public final class Templates {
     /** The limit of label values and host names (RFC 1123). */
     static final int MAX_NAME = 63;
-
-    static final ObjectMapper JSON = new ObjectMapper();
 
     private static final int HASH_LENGTH = 10;
     /** Omits vowels and their lookalikes, so that hashes form no words. */
@@ -29,7 +27,7 @@ public final class Templates {
 
     /** Returns a hash that is independent of the client that wrote the template. */
     public static String hash(PodTemplateSpec template) {
-        return letters(canonical(JSON.valueToTree(template)).toString(), HASH_LENGTH);
+        return letters(canonical(Json.tree(template)).toString(), HASH_LENGTH);
     }
 
     /** Returns the hash for the name {@code OWNER-HASH}. It is rehashed while another owner's object has that name. */
@@ -59,7 +57,7 @@ public final class Templates {
 
     private static JsonNode canonical(JsonNode tree) {
         if (tree.isArray()) {
-            return JSON.createArrayNode()
+            return Json.array()
                     .addAll(tree.valueStream().map(Templates::canonical).toList());
         }
         if (!tree.isObject()) {
@@ -72,6 +70,6 @@ public final class Templates {
                 sorted.put(field, kept);
             }
         });
-        return JSON.createObjectNode().setAll(sorted);
+        return Json.object().setAll(sorted);
     }
 }
