@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,186 +26,124 @@ import org.junit.jupiter.api.TestFactory;
 class LayersTest {
     private static final Path KNOWN_CYCLES = Rooms.ROOT.resolve("tests/architecture/known-package-cycles.txt");
 
-    /** Maps each module, by its package below net.statemesh, to the modules that it may depend on. */
-    private static final Map<String, List<String>> MAY_KNOW = Map.ofEntries(
-            Map.entry("api.error", List.of()),
-            Map.entry("machine", List.of()),
-            Map.entry("daemon", List.of()),
-            Map.entry("cron", List.of()),
-            Map.entry(
-                    "billing",
-                    List.of(
-                            "api",
-                            "api.error",
-                            "client",
-                            "contracts",
-                            "daemon",
-                            "evm",
-                            "identity",
-                            "machine",
-                            "metering",
-                            "payments",
-                            "postgres")),
-            Map.entry("postgres", List.of("api.error", "machine")),
-            Map.entry("s3", List.of("machine")),
-            Map.entry("files", List.of("api.error", "daemon", "identity", "machine", "postgres", "s3")),
-            Map.entry("vdf", List.of()),
-            Map.entry("evm", List.of("vdf")),
-            Map.entry("contracts", List.of("evm", "vdf")),
-            Map.entry("client", List.of("api.error", "contracts", "evm", "machine")),
-            Map.entry("bridge", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "payments")),
-            Map.entry("payments", List.of("api.error", "client", "contracts", "daemon", "evm", "machine")),
-            Map.entry("tower", List.of("api.error", "client", "contracts", "daemon", "evm", "machine", "vdf")),
-            Map.entry("anvil", List.of("evm", "machine")),
-            Map.entry("load", List.of()),
-            Map.entry("lachesis", List.of()),
-            Map.entry("ledger", List.of("evm")),
-            Map.entry(
-                    "validator",
-                    List.of(
-                            "api.error",
-                            "client",
-                            "contracts",
-                            "daemon",
-                            "evm",
-                            "identity",
-                            "lachesis",
-                            "ledger",
-                            "machine",
-                            "vdf")),
-            Map.entry("simulator", List.of()),
-            Map.entry("lachesis.simulator", List.of("lachesis", "simulator")),
-            Map.entry("block", List.of()),
-            Map.entry("block.simulator", List.of("block", "simulator")),
-            Map.entry(
-                    "validator.simulator",
-                    List.of("contracts", "evm", "lachesis", "ledger", "simulator", "validator", "vdf")),
-            Map.entry("storage.cluster", List.of("block", "csi", "identity", "machine", "storage")),
-            Map.entry("csi", List.of()),
-            Map.entry("objects", List.of("machine")),
-            Map.entry("storage", List.of("block", "csi", "daemon", "identity", "machine")),
-            Map.entry("mounts", List.of("api", "api.error", "csi", "daemon", "files", "machine", "s3")),
-            Map.entry("volumes", List.of("api", "block", "daemon", "identity", "machine", "s3", "storage")),
-            Map.entry("dns", List.of()),
-            Map.entry("datapath", List.of("machine")),
-            Map.entry("mesh", List.of("api.error", "daemon", "machine")),
-            Map.entry("directory", List.of("api", "api.error", "client", "contracts", "evm", "machine", "mesh")),
-            Map.entry("gateway", List.of("api", "api.error", "daemon", "directory", "machine", "mesh")),
-            Map.entry("cluster", List.of("api.error", "machine")),
-            Map.entry("join", List.of("api", "api.error", "daemon", "evm", "identity", "machine", "mesh")),
-            Map.entry("metering", List.of("api", "api.error", "daemon", "evm", "machine")),
-            Map.entry("health", List.of()),
-            Map.entry("health.simulator", List.of("health", "simulator")),
-            Map.entry("identity", List.of("api.error", "machine")),
-            Map.entry("machines", List.of("api", "api.error", "images", "machine")),
-            Map.entry("images", List.of("api.error", "machine")),
-            Map.entry("api", List.of("api.error", "cron", "machine")),
-            Map.entry("kube", List.of("api.error", "cron", "daemon", "machine")),
-            Map.entry(
-                    "node",
-                    List.of("api", "api.error", "csi", "daemon", "datapath", "dns", "health", "identity", "machine")),
-            Map.entry("zone", List.of("api", "api.error", "cron", "daemon", "health", "identity", "machine", "s3")),
-            Map.entry("ingress", List.of("api", "api.error", "daemon", "dns", "identity", "machine")),
-            Map.entry(
-                    "cli",
-                    List.of(
-                            "api",
-                            "api.error",
-                            "bridge",
-                            "daemon",
-                            "client",
-                            "contracts",
-                            "directory",
-                            "evm",
-                            "images",
-                            "machine",
-                            "machines",
-                            "metering",
-                            "payments",
-                            "vdf")),
-            Map.entry("builder", List.of("api.error", "cli", "images", "machine")),
-            Map.entry(
-                    "console",
-                    List.of(
-                            "api",
-                            "api.error",
-                            "bridge",
-                            "cli",
-                            "client",
-                            "contracts",
-                            "daemon",
-                            "directory",
-                            "evm",
-                            "machine",
-                            "payments")),
-            Map.entry(
-                    "launcher",
-                    List.of(
-                            "builder",
-                            "console",
-                            "api",
-                            "api.error",
-                            "bridge",
-                            "daemon",
-                            "datapath",
-                            "identity",
-                            "images",
-                            "machine",
-                            "mesh",
-                            "directory",
-                            "gateway",
-                            "cluster",
-                            "join",
-                            "metering",
-                            "kube",
-                            "node",
-                            "zone",
-                            "ingress",
-                            "cli",
-                            "billing",
-                            "payments",
-                            "postgres",
-                            "client",
-                            "contracts",
-                            "evm",
-                            "storage",
-                            "files",
-                            "mounts",
-                            "volumes",
-                            "tower",
-                            "validator",
-                            "vdf")));
+    /** Maps each Maven module, by its artifact ID, to the modules above it in this list that it may depend on. */
+    private static final Map<String, List<String>> ALLOWED = parse("""
+            errors:
+            machine:
+            daemon:
+            cron:
+            identity: errors machine
+            images: daemon errors machine
+            postgres: errors machine
+            s3-client: machine
+
+            vdf:
+            lachesis:
+            evm: vdf
+            ledger: evm
+            contracts: evm vdf
+            client: contracts errors evm machine
+            tower: client contracts daemon errors evm machine vdf
+            validator: client contracts daemon errors evm identity lachesis ledger machine vdf
+
+            health:
+            dns:
+            api: cron errors machine
+            cluster: errors machine
+            kube-embedded: cron daemon errors machine
+            ingress: api daemon dns errors identity machine
+            zone: api cron daemon errors health identity machine s3-client
+
+            block:
+            csi:
+            objects: machine
+            files: daemon errors identity machine postgres s3-client
+            mounts: api csi daemon errors files machine s3-client
+            storage: block csi daemon identity machine
+            volumes: api block daemon identity machine s3-client storage
+
+            mesh: daemon errors machine
+            directory: api client contracts errors evm machine mesh
+            gateway: api daemon directory errors machine mesh
+
+            datapath: machine
+            network: api daemon datapath dns errors machine
+            node: api csi daemon datapath errors health identity machine network
+            join: api daemon errors evm identity machine mesh
+            machines: api errors images machine
+
+            metering: api daemon errors evm machine
+            payments: client contracts daemon errors evm machine
+            bridge: client contracts daemon errors evm machine payments
+            billing: api client contracts daemon errors evm identity machine metering payments postgres
+
+            deploy: api client daemon errors images machine machines payments
+            builder: deploy errors images machine
+            console: api bridge client contracts daemon deploy directory errors evm machine payments
+            cli: api bridge client contracts daemon deploy directory errors evm images machine machines metering \
+                payments vdf
+
+            host: api billing cli client cluster daemon datapath deploy directory errors evm identity join machine \
+                network node payments postgres
+            services: host api builder daemon deploy errors identity images ingress machine mesh postgres storage zone
+            control: host services api billing client cluster contracts daemon errors evm identity join machine mesh \
+                validator zone
+            components: host services control api billing bridge cli client cluster console contracts daemon datapath \
+                deploy directory errors evm gateway identity images ingress join kube-embedded machine mesh metering \
+                mounts network node payments postgres storage tower validator volumes zone
+            node-join: host control components api cli client cluster contracts deploy errors evm identity images join \
+                machine mesh mounts network node tower
+            lifecycle: host services control components api billing bridge cli client cluster contracts daemon deploy \
+                directory errors evm gateway identity join kube-embedded machine node tower validator volumes
+            launcher: host services control components node-join lifecycle api cli client cluster contracts daemon \
+                datapath deploy errors evm files gateway identity images join machine mesh network node payments \
+                s3-client storage tower validator zone
+
+            load:
+            anvil: evm machine
+            simulator:
+            block-simulator: block simulator
+            health-simulator: health simulator
+            lachesis-simulator: lachesis simulator
+            chain-simulator: contracts evm lachesis ledger simulator validator vdf
+            storage-cluster: block csi identity machine storage
+            """);
 
     /** The entry points of benchmarks and simulations, which may use every module. */
     private static final Set<String> TOOLS = Set.of("bench", "sim");
 
+    private static final Map<String, String> MODULE_OF_CLASS = modulesOfClasses();
+
     /** Reads the sources, because a new module need not be on this test's class path yet. */
     @Test
-    void everyPackageBelongsToAListedModule() {
-        Set<String> unlisted = Rooms.packages().stream()
-                .filter(name -> room(name).isEmpty())
-                .filter(name -> TOOLS.stream().noneMatch(tool -> isWithin(name, tool)))
-                .collect(Collectors.toCollection(TreeSet::new));
+    void everyModuleWithSourcesIsListedAndNoOther() {
+        List<String> modules = Rooms.all().entrySet().stream()
+                .filter(module -> Files.isDirectory(module.getValue().resolve("src/main/java")))
+                .map(Map.Entry::getKey)
+                .filter(module -> !TOOLS.contains(module))
+                .toList();
 
-        assertThat(unlisted).as("packages without an entry in MAY_KNOW").isEmpty();
+        assertThat(ALLOWED.keySet()).containsExactlyInAnyOrderElementsOf(modules);
     }
 
     @Test
-    void everyListedModuleExists() {
-        assertThat(Rooms.packages().stream().map(LayersTest::room)).containsAll(MAY_KNOW.keySet());
+    void modulesAreListedAfterTheirDependencies() {
+        Set<String> earlier = new HashSet<>();
+        ALLOWED.forEach((module, dependencies) -> {
+            assertThat(dependencies).as(module).allMatch(earlier::contains);
+            earlier.add(module);
+        });
+    }
+
+    @Test
+    void everyClassBelongsToAModule() {
+        assertThat(Rooms.CLASSES.stream().map(JavaClass::getName).filter(name -> !MODULE_OF_CLASS.containsKey(name)))
+                .isEmpty();
     }
 
     @TestFactory
-    Stream<DynamicTest> roomsKnowOnlyWhatLiesBelow() {
-        return MAY_KNOW.keySet().stream()
-                .sorted()
-                .map(room -> DynamicTest.dynamicTest(
-                        room,
-                        () -> noClasses()
-                                .that(liveIn(List.of(room)))
-                                .should()
-                                .dependOnClassesThat(liveIn(othersThan(room)))
-                                .check(Rooms.CLASSES)));
+    Stream<DynamicTest> modulesUseOnlyTheirAllowedDependencies() {
+        return ALLOWED.keySet().stream().map(module -> DynamicTest.dynamicTest(module, () -> check(module)));
     }
 
     @Test
@@ -231,27 +170,45 @@ class LayersTest {
                 .check(Rooms.CLASSES);
     }
 
-    private static List<String> othersThan(String room) {
-        List<String> allowed = MAY_KNOW.getOrDefault(room, List.of());
-        return MAY_KNOW.keySet().stream()
-                .filter(other -> !other.equals(room) && !allowed.contains(other))
-                .sorted()
-                .toList();
+    private static void check(String module) {
+        Set<String> forbidden = new HashSet<>(ALLOWED.keySet());
+        forbidden.remove(module);
+        ALLOWED.get(module).forEach(forbidden::remove);
+        noClasses()
+                .that(describe("are in " + module, (JavaClass type) -> module.equals(moduleOf(type))))
+                .should()
+                .dependOnClassesThat(describe(
+                        "are in other modules than " + ALLOWED.get(module),
+                        (JavaClass type) -> forbidden.contains(moduleOf(type))))
+                .check(Rooms.CLASSES);
     }
 
-    private static DescribedPredicate<JavaClass> liveIn(List<String> rooms) {
-        return DescribedPredicate.describe("live in " + rooms, type -> rooms.contains(room(type.getPackageName())));
+    private static String moduleOf(JavaClass type) {
+        return MODULE_OF_CLASS.getOrDefault(type.getBaseComponentType().getName(), "");
     }
 
-    /** A module's package may lie inside that of another module, so the longest name counts. Empty for an unlisted package. */
-    private static String room(String packageName) {
-        return MAY_KNOW.keySet().stream()
-                .filter(room -> isWithin(packageName, room))
-                .max(Comparator.comparingInt(String::length))
-                .orElse("");
+    /** A package can span several modules, so the build folder that contains a class identifies its module. */
+    private static Map<String, String> modulesOfClasses() {
+        Map<String, String> folders = new HashMap<>();
+        Rooms.all().forEach((module, folder) -> folders.put("/" + Rooms.ROOT.relativize(folder) + "/target/", module));
+        Map<String, String> modules = new HashMap<>();
+        for (JavaClass type : Rooms.CLASSES) {
+            String location = type.getSource().orElseThrow().getUri().toString();
+            folders.forEach((folder, module) -> {
+                if (location.contains(folder)) {
+                    modules.put(type.getName(), module);
+                }
+            });
+        }
+        return modules;
     }
 
-    private static boolean isWithin(String packageName, String room) {
-        return (packageName + ".").startsWith("net.statemesh." + room + ".");
+    private static Map<String, List<String>> parse(String table) {
+        Map<String, List<String>> modules = new LinkedHashMap<>();
+        table.lines()
+                .filter(line -> !line.isEmpty())
+                .map(line -> List.of(line.split(":? +|:$")))
+                .forEach(words -> modules.put(words.getFirst(), words.subList(1, words.size())));
+        return modules;
     }
 }

@@ -26,7 +26,6 @@ class OneMapperTest {
     void mappersAreCreatedByJson() throws IOException {
         Set<String> found = sourcesWith("new (Object|Json)Mapper\\(|(Object|Json)Mapper(\\.builder\\(|::new)");
         found.removeAll(OWN_MAPPERS);
-        found.remove("cluster/service/InstalledServices");
 
         assertThat(found).containsExactly("machine/Json");
     }

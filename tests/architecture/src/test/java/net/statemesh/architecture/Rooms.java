@@ -55,19 +55,6 @@ final class Rooms {
         }
     }
 
-    /** The packages of all modules that contain a main class. */
-    static Set<String> packages() {
-        Set<String> packages = new TreeSet<>();
-        for (Path room : all().values()) {
-            for (Path file : sources(room)) {
-                packages.add(room.resolve("src/main/java")
-                        .relativize(file.getParent())
-                        .toString()
-                        .replace('/', '.'));
-            }
-        }
-        return packages;
-    }
 
     private static List<String> matches(Pattern pattern, Path file) {
         try {

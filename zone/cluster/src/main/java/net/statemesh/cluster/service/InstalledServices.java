@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import net.statemesh.machine.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import net.statemesh.machine.AtomicFile;
 /** The file {@code services.json}, which lists the services of a machine in the order of their first installation. */
 public final class InstalledServices {
     private static final int FORMAT = 1;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
 
@@ -28,7 +27,7 @@ public final class InstalledServices {
         if (Files.notExists(file)) {
             return List.of();
         }
-        Content content = JSON.readValue(file.toFile(), Content.class);
+        Content content = Json.standard().readValue(file.toFile(), Content.class);
         if (content.format() != FORMAT) {
             throw new IOException(
                     file + " has format " + content.format() + ", and this version reads format " + FORMAT);
@@ -53,7 +52,7 @@ public final class InstalledServices {
     private void write(List<Service> services) throws IOException {
         AtomicFile.write(
                 file,
-                JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(new Content(FORMAT, services)),
+                Json.standard().writerWithDefaultPrettyPrinter().writeValueAsBytes(new Content(FORMAT, services)),
                 AtomicFile.OWNER_ONLY);
     }
 }
