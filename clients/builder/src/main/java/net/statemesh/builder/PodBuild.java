@@ -52,8 +52,7 @@ record PodBuild(BuildChannel channel, Workspace workspace, Commands commands, Pa
                     BuildErrors.UNAVAILABLE,
                     "The zone's builder speaks version " + BuildOrder.VERSION
                             + " of the build protocol, and this client version " + order.version() + ".",
-                    List.of(),
-                    List.of("use the CLI of the zone's release"));
+                    "use the CLI of the zone's release");
         }
         Path archive = work.resolve("sources.tar.gz");
         GitAddress git = order.git();

@@ -56,8 +56,7 @@ final class Registries implements ImageBuild.Images, AutoCloseable {
         Matcher parts = NAME.matcher(LayerRecipe.qualified(name));
         try {
             if (!parts.matches()) {
-                throw new StateMeshException(
-                        ImageErrors.INVALID, "It is not the name of an image.", List.of(), List.of());
+                throw new StateMeshException(ImageErrors.INVALID, "It is not the name of an image.");
             }
             String host = parts.group(1);
             ImageReference image = new ImageReference(parts.group(2), Objects.toString(parts.group(3), "latest"));

@@ -24,8 +24,7 @@ public final class PortableMain {
         StateMeshException error = new StateMeshException(
                 CliErrors.USAGE,
                 "'" + command + "' manages a zone on a Linux machine, and the portable CLI does not have it.",
-                List.of(),
-                List.of("statemesh login URL, to use a zone that runs elsewhere"));
+                "statemesh login URL, to use a zone that runs elsewhere");
         environment.err().print(ErrorPage.text(error, environment.colours()));
         environment.err().flush();
         return error.code().kind().exitCode();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
-import java.util.List;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +20,7 @@ public final class ProjectOption {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "The project name '" + name + "' is not a DNS label (a-z, 0-9 and -; at most 63 characters).",
-                    List.of(),
-                    List.of("statemesh projects list"));
+                    "statemesh projects list");
         }
         return name;
     }

@@ -48,10 +48,7 @@ public final class Dockerfile {
         parser.instructions().forEach(instruction -> add(instruction, architecture));
         if (stages.isEmpty()) {
             throw new StateMeshException(
-                    ImageErrors.BUILD_FAILED,
-                    "The Dockerfile has no FROM instruction.",
-                    List.of(),
-                    List.of("begin it with FROM IMAGE"));
+                    ImageErrors.BUILD_FAILED, "The Dockerfile has no FROM instruction.", "begin it with FROM IMAGE");
         }
     }
 

@@ -56,8 +56,7 @@ public final class AddRemote implements Callable<Integer> {
         requireLabel("--name", application);
         requireLabel("--remote", remote);
         if (!Files.isDirectory(path)) {
-            throw new StateMeshException(
-                    CliErrors.USAGE, "--path is '" + path + "': the accepted value is a folder.", List.of(), List.of());
+            throw new StateMeshException(CliErrors.USAGE, "--path is '" + path + "': the accepted value is a folder.");
         }
         List<String> arguments = new ArrayList<>(List.of(application, "--project", project.name(session)));
         arguments.addAll(flags);
@@ -119,10 +118,7 @@ public final class AddRemote implements Callable<Integer> {
     private static void requireLabel(String flag, String value) {
         if (!Hostnames.isDnsLabel(value)) {
             throw new StateMeshException(
-                    CliErrors.USAGE,
-                    flag + " is '" + value + "': the accepted value is a DNS label (a-z, 0-9 and -).",
-                    List.of(),
-                    List.of());
+                    CliErrors.USAGE, flag + " is '" + value + "': the accepted value is a DNS label (a-z, 0-9 and -).");
         }
     }
 }

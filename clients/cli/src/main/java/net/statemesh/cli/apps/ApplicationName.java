@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,7 @@ final class ApplicationName {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     given == null ? "NAME is missing." : "NAME and --id both identify the application: give only one.",
-                    List.of(),
-                    List.of("statemesh apps list"));
+                    "statemesh apps list");
         }
         return given;
     }

@@ -94,8 +94,7 @@ final class AutoscaleFlags {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--max is missing: set it to the maximum number of replicas.",
-                    List.of(),
-                    List.of("statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50"));
+                    "statemesh apps scale " + application.name() + " --min 1 --max 5 --requests 50");
         }
         int window = Autoscaling.DEFAULT_WINDOW_SECONDS;
         Autoscaling before =

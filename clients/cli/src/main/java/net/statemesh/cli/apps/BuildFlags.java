@@ -130,8 +130,8 @@ final class BuildFlags {
                 throw new StateMeshException(
                         CliErrors.USAGE,
                         "--build-arg is '" + argument + "', and your environment has no variable of that name.",
-                        List.of(),
-                        List.of("--build-arg " + argument + "=VALUE", "export " + argument + "=VALUE"));
+                        "--build-arg " + argument + "=VALUE",
+                        "export " + argument + "=VALUE");
             }
             values.put(parts[0], value);
         }

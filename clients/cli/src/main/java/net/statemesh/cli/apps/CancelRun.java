@@ -3,7 +3,6 @@ package net.statemesh.cli.apps;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.ProjectOption;
@@ -56,8 +55,7 @@ public final class CancelRun implements Callable<Integer> {
                         RunErrors.TIMEOUT,
                         "'" + name + "' is still terminating after "
                                 + wait.timeout().toSeconds() + " s.",
-                        List.of(),
-                        List.of("statemesh runs list"));
+                        "statemesh runs list");
             }
             session.console().done(name + "  cancelled");
         }

@@ -33,8 +33,7 @@ record Choice<E>(List<E> values, Function<E, String> word) {
                 CliErrors.USAGE,
                 what + " is " + (given.isEmpty() ? "empty" : "'" + given + "'") + ": the accepted value is " + accepted
                         + ".",
-                List.of(),
-                List.of("statemesh apps deploy --help"));
+                "statemesh apps deploy --help");
     }
 
     static <E> Choice<E> among(E[] values, Function<E, String> word) {

@@ -83,8 +83,7 @@ public final class Copy implements Callable<Integer> {
 
     private void up(Applications applications, Path local, Remote sink) throws IOException {
         if (!Files.exists(local)) {
-            throw new StateMeshException(
-                    CliErrors.LOCAL_FILE, "'" + local + "' does not exist.", List.of(), List.of("check the path"));
+            throw new StateMeshException(CliErrors.LOCAL_FILE, "'" + local + "' does not exist.", "check the path");
         }
         ByteArrayOutputStream stderr = new ByteArrayOutputStream();
         try (CountedInput archive = CountedInput.of(out -> TarCopy.pack(local, out))) {

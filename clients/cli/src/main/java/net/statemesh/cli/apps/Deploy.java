@@ -256,6 +256,6 @@ public final class Deploy implements Callable<Integer> {
     }
 
     private static StateMeshException usage(String sentence, String next) {
-        return new StateMeshException(CliErrors.USAGE, sentence, List.of(), List.of(next));
+        return new StateMeshException(CliErrors.USAGE, sentence, next);
     }
 }

@@ -34,8 +34,7 @@ final class FileFlags {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--profile and --remove-orphans require a compose file.",
-                    List.of(),
-                    List.of("statemesh deploy -f compose.yaml"));
+                    "statemesh deploy -f compose.yaml");
         }
     }
 
@@ -46,10 +45,8 @@ final class FileFlags {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--env-file cannot be used with manifests.",
-                    List.of(),
-                    List.of(
-                            "put the variables into the manifest",
-                            "statemesh deploy NAME --env-file FILE sets them on an existing application"));
+                    "put the variables into the manifest",
+                    "statemesh deploy NAME --env-file FILE sets them on an existing application");
         }
     }
 

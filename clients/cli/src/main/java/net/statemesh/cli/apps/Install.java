@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -80,8 +79,7 @@ public final class Install implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--tag is '" + tag + "', but --image '" + image + "' already has a tag or digest.",
-                    List.of(),
-                    List.of("leave --tag out"));
+                    "leave --tag out");
         }
         return image + ":" + tag;
     }

@@ -60,8 +60,7 @@ public final class MetricsCommand implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--since is " + since.toSeconds() + " seconds, but must be from 1m to 15d.",
-                    List.of(),
-                    List.of("use a duration such as 6h or 7d"));
+                    "use a duration such as 6h or 7d");
         }
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));

@@ -210,6 +210,6 @@ final class MountFlags {
     }
 
     private static StateMeshException usage(String sentence) {
-        return new StateMeshException(CliErrors.USAGE, sentence, List.of(), List.of("statemesh apps deploy --help"));
+        return new StateMeshException(CliErrors.USAGE, sentence, "statemesh apps deploy --help");
     }
 }

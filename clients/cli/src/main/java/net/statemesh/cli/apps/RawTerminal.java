@@ -33,8 +33,7 @@ public final class RawTerminal implements AutoCloseable {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "The CLI has no interactive terminal on Windows.",
-                    List.of(),
-                    List.of("statemesh console, which has one in the browser"));
+                    "statemesh console, which has one in the browser");
         }
         RawTerminal terminal = new RawTerminal(stty("-g").strip());
         Runtime.getRuntime().addShutdownHook(terminal.restoring);

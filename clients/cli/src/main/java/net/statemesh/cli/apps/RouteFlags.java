@@ -130,6 +130,6 @@ final class RouteFlags {
     }
 
     private static StateMeshException wrong(String sentence, String next) {
-        return new StateMeshException(CliErrors.USAGE, sentence + ".", List.of(), List.of(next));
+        return new StateMeshException(CliErrors.USAGE, sentence + ".", next);
     }
 }

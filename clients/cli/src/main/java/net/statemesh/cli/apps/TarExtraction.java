@@ -198,7 +198,6 @@ final class TarExtraction {
         return new StateMeshException(
                 CliErrors.LOCAL_FILE,
                 "'" + name + "' from the container is not unpacked: " + why + ".",
-                List.of(),
-                List.of("copy what you need one by one"));
+                "copy what you need one by one");
     }
 }

@@ -93,7 +93,6 @@ final class TaskFlags {
         return new StateMeshException(
                 CliErrors.USAGE,
                 sentence,
-                List.of(),
-                List.of("--schedule 'report: 30 3 * * 1-5 ./report --all' --time-zone Europe/Berlin"));
+                "--schedule 'report: 30 3 * * 1-5 ./report --all' --time-zone Europe/Berlin");
     }
 }

@@ -48,8 +48,7 @@ public final class Terminal implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.NEEDS_ANSWER,
                     "Standard input and output must both be a terminal.",
-                    List.of(),
-                    List.of("statemesh apps exec " + name.value() + " -i -- " + shell));
+                    "statemesh apps exec " + name.value() + " -i -- " + shell);
         }
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));

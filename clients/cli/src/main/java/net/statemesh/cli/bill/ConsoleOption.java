@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -40,7 +39,7 @@ final class ConsoleOption {
         URI url = console;
         if (url == null) {
             if (authority != null) {
-                throw new StateMeshException(CliErrors.USAGE, "--ca needs --console URL.", List.of(), List.of());
+                throw new StateMeshException(CliErrors.USAGE, "--ca needs --console URL.");
             }
             return ofLogin(session);
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.buckets;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -18,6 +17,6 @@ public final class BucketErrors {
     private BucketErrors() {}
 
     static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
+        return new StateMeshException(code, sentence, next);
     }
 }

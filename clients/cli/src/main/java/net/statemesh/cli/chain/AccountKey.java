@@ -51,10 +51,7 @@ public final class AccountKey {
     private <T> T open(Session session, BiFunction<Session, Path, T> reader) {
         if (file == null && session.context().data().isEmpty()) {
             throw new StateMeshException(
-                    ChainErrors.NO_KEY,
-                    "No key was given.",
-                    List.of(),
-                    List.of("--key FILE", "create one: statemesh chain keys new FILE"));
+                    ChainErrors.NO_KEY, "No key was given.", "--key FILE", "create one: statemesh chain keys new FILE");
         }
         try {
             return reader.apply(

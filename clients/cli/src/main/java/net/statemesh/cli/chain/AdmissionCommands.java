@@ -53,9 +53,8 @@ final class AdmissionCommands {
                     throw new StateMeshException(
                             ChainErrors.REFUSED,
                             "The zone " + zone + " has already admitted another key as " + node + ".",
-                            List.of(),
-                            List.of("choose another name, or revoke that key first: statemesh chain zones revoke "
-                                    + zone + " " + other));
+                            "choose another name, or revoke that key first: statemesh chain zones revoke " + zone + " "
+                                    + other);
                 }
             }
             return report(

@@ -49,7 +49,7 @@ public final class ChainErrors {
         return new StateMeshException(
                 NO_CHAIN,
                 "The zone in '" + folder + "' has no chain of its own.",
-                List.of(),
-                List.of("statemesh up --validators 1", "to use another chain, set --rpc URL"));
+                "statemesh up --validators 1",
+                "to use another chain, set --rpc URL");
     }
 }

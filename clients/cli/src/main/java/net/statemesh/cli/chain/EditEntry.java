@@ -68,8 +68,7 @@ abstract class EditEntry extends ContractCommand {
             throw new StateMeshException(
                     ChainErrors.BAD_VALUE,
                     "No option says what to change.",
-                    List.of(),
-                    List.of("statemesh chain " + noun + "s update --help"));
+                    "statemesh chain " + noun + "s update --help");
         }
         Sender sender = sender();
         ObjectNode result = sender.call(ContractsV2.REGISTRY, RegistryCalls.multicall(calls));
@@ -140,10 +139,7 @@ abstract class EditEntry extends ContractCommand {
                                 : RegistryCalls.setRegion(entry, region));
             } else if (creates) {
                 throw new StateMeshException(
-                        ChainErrors.BAD_VALUE,
-                        "A new zone needs --region NAME.",
-                        List.of(),
-                        List.of("statemesh chain regions list"));
+                        ChainErrors.BAD_VALUE, "A new zone needs --region NAME.", "statemesh chain regions list");
             }
             if (status != null) {
                 if (!List.of("live", "planned").contains(status)) {

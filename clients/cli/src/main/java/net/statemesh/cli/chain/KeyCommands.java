@@ -4,7 +4,6 @@ package net.statemesh.cli.chain;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -49,8 +48,7 @@ final class KeyCommands {
                 throw new StateMeshException(
                         ChainErrors.BAD_VALUE,
                         "--unencrypted and --password-file exclude each other.",
-                        List.of(),
-                        List.of("leave out one of them"));
+                        "leave out one of them");
             }
             SigningKey key = KeyFile.generate();
             KeyFile.create(file, key, unencrypted ? Optional.empty() : Optional.of(password.choose(session, file)));

@@ -3,7 +3,6 @@ package net.statemesh.cli.chain;
 
 import java.io.Console;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -80,9 +79,6 @@ final class KeyPassword {
 
     private static StateMeshException refused(String sentence) {
         return new StateMeshException(
-                ChainErrors.BAD_PASSWORD,
-                sentence,
-                List.of(),
-                List.of("put the password in a file: --password-file FILE"));
+                ChainErrors.BAD_PASSWORD, sentence, "put the password in a file: --password-file FILE");
     }
 }

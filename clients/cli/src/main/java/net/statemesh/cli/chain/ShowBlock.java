@@ -42,10 +42,7 @@ final class ShowBlock implements Callable<Integer> {
         JsonNode found = chain.client(session).call("eth_getBlockByNumber", name(), false);
         if (found.isNull()) {
             throw new StateMeshException(
-                    ChainErrors.NOT_FOUND,
-                    "There is no block '" + block + "'.",
-                    List.of(),
-                    List.of("statemesh chain block"));
+                    ChainErrors.NOT_FOUND, "There is no block '" + block + "'.", "statemesh chain block");
         }
         if (output.format().isDocument()) {
             session.console().result(Documents.text(found, output.format()));

@@ -4,7 +4,6 @@ package net.statemesh.cli.chain;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
@@ -54,10 +53,8 @@ final class Stake extends ContractCommand {
             throw new StateMeshException(
                     ChainErrors.BAD_VALUE,
                     "The options do not name exactly one validator.",
-                    List.of(),
-                    List.of(
-                            "for a new validator: --signer-key FILE, or --signer ADDRESS --proof HEX",
-                            "for an existing one: --validator ID"));
+                    "for a new validator: --signer-key FILE, or --signer ADDRESS --proof HEX",
+                    "for an existing one: --validator ID");
         }
         if (validator != null) {
             long id = StakeCommands.validatorId(validator);

@@ -68,10 +68,8 @@ final class StakeCommands {
                 throw new StateMeshException(
                         ChainErrors.REFUSED,
                         "The account " + sender.address() + " has no stake on validator " + id + ".",
-                        List.of(),
-                        List.of(
-                                "pass the staker's key with --key FILE",
-                                "if you have unstaked already: statemesh chain withdraw"));
+                        "pass the staker's key with --key FILE",
+                        "if you have unstaked already: statemesh chain withdraw");
             }
             Word wei = part.orElse(staked);
             ObjectNode result = sender.call(ContractsV2.STAKING, StakeCalls.undelegate(id, wei));

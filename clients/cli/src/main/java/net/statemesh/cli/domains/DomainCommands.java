@@ -103,15 +103,13 @@ public final class DomainCommands {
                 throw new StateMeshException(
                         CliErrors.USAGE,
                         "--app and --no-app cannot be used together.",
-                        List.of(),
-                        List.of("omit --no-app: Ingresses can also use a domain that serves an application"));
+                        "omit --no-app: Ingresses can also use a domain that serves an application");
             }
             if (bucket != null && application != null) {
                 throw new StateMeshException(
                         CliErrors.USAGE,
                         "--app and --bucket cannot be used together.",
-                        List.of(),
-                        List.of("add one domain for the application, and another for the bucket"));
+                        "add one domain for the application, and another for the bucket");
             }
             DomainView added = domains.add(
                     name, withoutApplication || bucket != null ? "" : domains.applicationOf(application), bucket);

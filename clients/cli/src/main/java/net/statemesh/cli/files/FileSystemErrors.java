@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.files;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -29,6 +28,6 @@ public final class FileSystemErrors {
     private FileSystemErrors() {}
 
     static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
+        return new StateMeshException(code, sentence, next);
     }
 }

@@ -99,15 +99,11 @@ final class DrainWait {
         return new StateMeshException(
                 NodeErrors.DRAIN_ENDED,
                 "Another user cancelled the drain of '" + node + "'.",
-                List.of(),
-                List.of("statemesh node info " + node));
+                "statemesh node info " + node);
     }
 
     private static StateMeshException gone(String node) {
         return new StateMeshException(
-                ClientErrors.NOT_FOUND,
-                "Node '" + node + "' left the zone.",
-                List.of(),
-                List.of("statemesh node list"));
+                ClientErrors.NOT_FOUND, "Node '" + node + "' left the zone.", "statemesh node list");
     }
 }

@@ -2,7 +2,6 @@
 package net.statemesh.cli.prices;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,8 +37,7 @@ public final class PriceCommands {
                 .orElseThrow(() -> new StateMeshException(
                         PriceErrors.NOT_BILLED,
                         "This zone has no prices, because billing is not enabled.",
-                        List.of(),
-                        List.of("ask the zone administrator to enable billing")));
+                        "ask the zone administrator to enable billing"));
     }
 
     static Prices offerOf(JsonNode node) {

@@ -45,8 +45,7 @@ public final class DeleteProject implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "Project 'default' is part of every zone and cannot be deleted.",
-                    List.of(),
-                    List.of("statemesh apps delete NAME… --project default"));
+                    "statemesh apps delete NAME… --project default");
         }
         try (ApiClient api = session.api()) {
             if (api.find(ApiPaths.project(name)).isEmpty()) {

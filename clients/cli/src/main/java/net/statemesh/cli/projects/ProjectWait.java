@@ -26,8 +26,8 @@ final class ProjectWait {
     /** Waits until the phase is Ready for the project's current spec. Throws if the project fails or is deleted. */
     JsonNode ready(String name, Duration timeout) {
         return await(name, timeout, "Ready", project -> {
-            JsonNode there = project.orElseThrow(() -> new StateMeshException(
-                    ProjectErrors.FAILED, "Project '" + name + "' was deleted meanwhile.", List.of(), List.of()));
+            JsonNode there = project.orElseThrow(() ->
+                    new StateMeshException(ProjectErrors.FAILED, "Project '" + name + "' was deleted meanwhile."));
             return isReady(there) ? Optional.of(there) : Optional.empty();
         });
     }

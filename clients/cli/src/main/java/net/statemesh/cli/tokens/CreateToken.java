@@ -3,7 +3,6 @@ package net.statemesh.cli.tokens;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import net.statemesh.api.Hostnames;
@@ -73,8 +72,8 @@ public final class CreateToken implements Callable<Integer> {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "Project '" + tokens.project() + "' has a token '" + name + "', which cannot be shown again.",
-                        List.of(),
-                        List.of("choose another name", "statemesh tokens revoke " + name));
+                        "choose another name",
+                        "statemesh tokens revoke " + name);
             }
             TokenAccounts.Issued issued = tokens.create(name, application, valid);
             session.console()
@@ -100,7 +99,7 @@ public final class CreateToken implements Callable<Integer> {
     private static void require(boolean holds, String sentence) {
         if (!holds) {
             throw new StateMeshException(
-                    CliErrors.USAGE, sentence, List.of(), List.of("statemesh tokens create ci --app shop --valid 90d"));
+                    CliErrors.USAGE, sentence, "statemesh tokens create ci --app shop --valid 90d");
         }
     }
 }

@@ -70,8 +70,7 @@ public final class AddUser implements Callable<Integer> {
     @Override
     public Integer call() {
         problem().ifPresent(sentence -> {
-            throw new StateMeshException(
-                    CliErrors.USAGE, sentence, List.of(), List.of("statemesh users add alice --valid 90d"));
+            throw new StateMeshException(CliErrors.USAGE, sentence, "statemesh users add alice --valid 90d");
         });
         try (ApiClient api = session.api()) {
             Users users = new Users(api);
@@ -79,8 +78,7 @@ public final class AddUser implements Callable<Integer> {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "User '" + name + "' already exists, and credentials cannot be shown again.",
-                        List.of(),
-                        List.of("to replace them: statemesh users revoke " + name + ", then add the user again"));
+                        "to replace them: statemesh users revoke " + name + ", then add the user again");
             }
             String zone = Zone.settings(api).name();
             String publicAuthority = session.context().publicAuthority().orElse(null);

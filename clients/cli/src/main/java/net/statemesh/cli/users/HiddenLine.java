@@ -60,7 +60,6 @@ final class HiddenLine {
         throw new StateMeshException(
                 UserErrors.CREDENTIALS,
                 "The terminal cannot hide the input, because stty failed.",
-                List.of(),
-                List.of("statemesh login < FILE"));
+                "statemesh login < FILE");
     }
 }

@@ -87,8 +87,8 @@ public final class Login implements Callable<Integer> {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "statemesh login takes no arguments other than the https URL of a console, because other processes can read them.",
-                    List.of(),
-                    List.of("statemesh login < FILE", "statemesh login https://console.ZONE.DOMAIN"));
+                    "statemesh login < FILE",
+                    "statemesh login https://console.ZONE.DOMAIN");
         }
         UserCredentials user = url.isEmpty()
                 ? UserCredentials.read(input())

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vdf;
 
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.vdf.Backend;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,8 @@ final class BackendOption {
             throw new StateMeshException(
                     VdfErrors.BACKEND,
                     "--backend " + chosen + " needs " + chosen.needs() + ", which this machine does not have.",
-                    List.of(),
-                    List.of("--backend java", "install libgmp10"));
+                    "--backend java",
+                    "install libgmp10");
         }
         return chosen;
     }

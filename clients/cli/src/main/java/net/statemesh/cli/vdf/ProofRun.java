@@ -2,7 +2,6 @@
 package net.statemesh.cli.vdf;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -88,8 +87,7 @@ final class ProofRun {
                             evaluation.position(),
                             evaluation.statement().squarings(),
                             file.path()),
-                    List.of(),
-                    List.of("run the same command again to resume"));
+                    "run the same command again to resume");
         }
     }
 

@@ -63,7 +63,8 @@ final class BackUpVolume extends VolumeVerb {
     @Override
     void run(ProjectVolumes volumes, Console console) {
         if (keep != null && (keep < 1 || keep > MAX_KEPT)) {
-            throw VolumeErrors.of(CliErrors.USAGE, "--keep is " + keep + ": it must be from 1 to " + MAX_KEPT + ".");
+            throw new StateMeshException(
+                    CliErrors.USAGE, "--keep is " + keep + ": it must be from 1 to " + MAX_KEPT + ".");
         }
         if (off) {
             volumes.changeSpec(name, (_, spec) -> spec.putNull("backup"));
@@ -78,7 +79,7 @@ final class BackUpVolume extends VolumeVerb {
         Map<String, String> variables = session.environment().variables();
         JsonNode earlier = before.volume().at("/spec/backup");
         if (to == null && !earlier.has("url")) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "The volume '" + name + "' has no backup folder yet.",
                     "statemesh volumes backup " + name + " --to "
@@ -127,7 +128,7 @@ final class BackUpVolume extends VolumeVerb {
     }
 
     private StateMeshException failure(VolumeView after, String url, boolean isUndone) {
-        return VolumeErrors.of(
+        return new StateMeshException(
                 VolumeErrors.REFUSED,
                 "The backup of '" + name + "' failed: " + after.text("/backup/failure") + ". "
                         + (isUndone

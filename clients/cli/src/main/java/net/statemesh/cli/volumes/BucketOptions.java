@@ -71,7 +71,7 @@ public final class BucketOptions {
                 .replaceFirst("^s3:/", Matcher.quoteReplacement(endpoint))
                 .replaceFirst("/+$", "");
         if (!BackupAccess.URL.matcher(url).matches()) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     option + " is '" + typed.replaceFirst("//.*@", "//…@")
                             + "': it must be s3://BUCKET/FOLDER or https://HOST/BUCKET/FOLDER, with names of letters, digits, '.', '_' and '-'.");
@@ -111,11 +111,11 @@ public final class BucketOptions {
 
     private static StateMeshException missing(String variable, String url, Optional<BackupAccess> stored) {
         return stored.isPresent()
-                ? VolumeErrors.of(
+                ? new StateMeshException(
                         CliErrors.USAGE,
                         variable + " is not set, but the other half of the access key is.",
                         "set both " + ACCESS_KEY + " and " + SECRET_KEY + ", or neither to use the stored key")
-                : VolumeErrors.of(
+                : new StateMeshException(
                         CliErrors.USAGE,
                         variable + " is not set, and the project has no stored credentials for " + url + ".",
                         "export " + ACCESS_KEY + "=… " + SECRET_KEY + "=… " + PASSPHRASE + "=…",
@@ -147,7 +147,7 @@ public final class BucketOptions {
     }
 
     private static StateMeshException unusable(String origin, String file) {
-        return VolumeErrors.of(
+        return new StateMeshException(
                 CliErrors.USAGE,
                 origin + " is '" + file + "': it must be a readable file of PEM certificates, of at most "
                         + (MAX_BUNDLE_BYTES >> 10) + "Ki.");

@@ -90,7 +90,7 @@ final class DeleteVolume extends VolumeVerb {
 
     private void deleteSnapshot(ProjectVolumes volumes, String which) {
         if (!volumes.findOwn(name).wantedSnapshots().contains(which)) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.UNKNOWN,
                     "'" + name + "' has no snapshot '" + which + "'.",
                     "statemesh volumes info " + name);

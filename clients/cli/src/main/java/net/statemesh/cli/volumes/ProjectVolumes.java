@@ -111,11 +111,11 @@ public record ProjectVolumes(ApiClient api, String project) {
     VolumeView findOwn(String name) {
         VolumeView found = find(name);
         if (found.isDeleted()) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.UNKNOWN, "The volume '" + name + "' is deleted.", "statemesh volumes restore " + name);
         }
         if (!found.isOwn()) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.REFUSED,
                     "The volume '" + name + "' is not provisioned yet, or belongs to another storage driver.",
                     "statemesh volumes info " + name);

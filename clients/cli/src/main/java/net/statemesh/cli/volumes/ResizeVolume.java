@@ -37,7 +37,7 @@ final class ResizeVolume extends VolumeVerb {
         long bytes = Quantities.bytes(TypedSize.of("SIZE", size));
         VolumeView before = volumes.findOwn(name);
         if (bytes < before.sizeBytes() - (1 << 20)) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "SIZE is '" + size + "': it must be " + Sizes.binary(before.sizeBytes())
                             + " or more, because a volume cannot shrink.",
@@ -53,7 +53,7 @@ final class ResizeVolume extends VolumeVerb {
                     volume -> volume.sizeBytes() >= bytes || volume.trouble().startsWith(refusal));
             if (after.sizeBytes() < bytes) {
                 request(volumes, before, after.sizeBytes());
-                throw VolumeErrors.of(
+                throw new StateMeshException(
                         VolumeErrors.REFUSED, "The volume '" + name + "' was not resized: " + after.trouble() + ".");
             }
             console.done("resized  " + name + " to " + Sizes.binary(after.sizeBytes()));

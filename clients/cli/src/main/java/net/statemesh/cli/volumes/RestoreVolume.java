@@ -106,7 +106,7 @@ final class RestoreVolume extends VolumeVerb {
             return;
         }
         if (!at.isEmpty() || !original.isEmpty() || resumeBackups || bucket.isGiven()) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "--at, --volume, --resume-backups, --ca-bundle and --addressing-style require --backup URL.");
         }
@@ -119,7 +119,7 @@ final class RestoreVolume extends VolumeVerb {
 
     private void undelete(ProjectVolumes volumes) {
         if (!storageClass.isEmpty()) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE, "--class requires --snapshot or --backup: a deleted volume keeps its class.");
         }
         VolumeView deleted = volumes.find(name);
@@ -177,7 +177,7 @@ final class RestoreVolume extends VolumeVerb {
         String[] parts = (typed + "/").split("/", -1);
         VolumeView source = volumes.find(parts[0]);
         if (!source.takenSnapshots().contains(parts[1])) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.UNKNOWN,
                     "--snapshot is '" + typed + "', but '" + parts[0] + "' has the snapshots " + source.takenSnapshots()
                             + ".",
@@ -289,7 +289,7 @@ final class RestoreVolume extends VolumeVerb {
                 .orElseThrow(() -> ProjectVolumes.timedOut(claim, wait.timeout(), "created", suspicion));
         if (started.phase().equals("Pending")) {
             volumes.delete(started, true);
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.REFUSED, "'" + name + "' cannot be restored: " + started.trouble() + ".");
         }
         session.console()
@@ -308,7 +308,8 @@ final class RestoreVolume extends VolumeVerb {
                         volume -> volume.text("/source").isEmpty()
                                 || !volume.text("/deletedAt").isEmpty());
         if (!ended.text("/deletedAt").isEmpty()) {
-            throw VolumeErrors.of(VolumeErrors.UNKNOWN, "The volume '" + name + "' was deleted during the restore.");
+            throw new StateMeshException(
+                    VolumeErrors.UNKNOWN, "The volume '" + name + "' was deleted during the restore.");
         }
         return ended;
     }
@@ -334,7 +335,7 @@ final class RestoreVolume extends VolumeVerb {
     static ObjectNode claim(ProjectVolumes volumes, String name, long bytes, String storageClass) {
         if (volumes.all().stream()
                 .anyMatch(volume -> !volume.isDeleted() && volume.name().equals(name))) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.IN_USE,
                     "The volume '" + name + "' already exists, and a restore never overwrites a volume.",
                     "restore under another name",

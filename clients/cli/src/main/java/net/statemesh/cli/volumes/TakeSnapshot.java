@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
@@ -56,14 +57,14 @@ final class TakeSnapshot extends VolumeVerb {
         String remove = "statemesh volumes delete " + name + " --snapshot ";
         if (volume.wantedSnapshots().contains(snapshot)
                 || volume.takenSnapshots().contains(snapshot)) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.IN_USE,
                     "'" + name + "' already has a snapshot '" + snapshot + "'.",
                     "choose another name",
                     remove + snapshot);
         }
         if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.REFUSED,
                     "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the limit.",
                     remove + volume.wantedSnapshots().getFirst());

@@ -47,7 +47,7 @@ public final class TypedSize {
     }
 
     private static StateMeshException invalid(String what, String text, String range) {
-        return VolumeErrors.of(
+        return new StateMeshException(
                 CliErrors.USAGE,
                 what + " is '" + text + "': the accepted value is a size with its unit, " + range + ": 500Mi, 10Gi.");
     }

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import java.util.List;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
-import net.statemesh.api.error.StateMeshException;
 
 /** The error codes of the {@code volumes} commands. */
 public final class VolumeErrors {
@@ -20,8 +18,4 @@ public final class VolumeErrors {
     public static final ErrorCode INCOMPLETE = new ErrorCode("SM-VOLUME-005", ErrorKind.PLATFORM);
 
     private VolumeErrors() {}
-
-    static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, List.of(), List.of(next));
-    }
 }

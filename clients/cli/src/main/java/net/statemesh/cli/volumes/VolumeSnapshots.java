@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import net.statemesh.api.Labels;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.cli.client.ApiPaths;
@@ -35,7 +36,7 @@ public record VolumeSnapshots(ProjectVolumes volumes) {
                         || volume.trouble().startsWith(VolumeStatus.cannotTake(snapshot)));
         if (!of(outcome).contains(snapshot)) {
             remove(name, snapshot);
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.REFUSED,
                     "The volume '" + name + "' refused the request, because " + outcome.text("/message") + ".",
                     "statemesh volumes info " + name,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
@@ -77,7 +78,7 @@ abstract class VolumeVerb implements Callable<Integer> {
 
     static String label(String what, String name) {
         if (!Hostnames.isDnsLabel(name)) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     what + " is '" + name + "': it must consist of a-z, 0-9 and '-', and have at most 63 characters.");
         }

@@ -69,8 +69,7 @@ final class DeployBody {
                     ConsoleErrors.TOO_LARGE,
                     "The compose file, its files and its variables exceed the console's limit of "
                             + (MAX_COMPOSE_BYTES >> 10) + " KiB.",
-                    List.of(),
-                    List.of("statemesh deploy -f compose.yaml"));
+                    "statemesh deploy -f compose.yaml");
         }
         String name = fields.text("name");
         if (name != null) {

@@ -69,8 +69,7 @@ public final class DeployRoutes {
             throw new StateMeshException(
                     ConsoleErrors.FORBIDDEN,
                     "'" + caller.name() + "' may not change the applications of project '" + project + "'.",
-                    List.of(),
-                    List.of("ask an owner of the project for the role developer"));
+                    "ask an owner of the project for the role developer");
         }
     }
 

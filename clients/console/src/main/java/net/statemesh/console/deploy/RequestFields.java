@@ -94,7 +94,6 @@ final class RequestFields {
         return new StateMeshException(
                 ConsoleErrors.INVALID,
                 subject + " " + fault + ".",
-                List.of(),
-                List.of("send an object with some of these fields: " + String.join(", ", accepted)));
+                "send an object with some of these fields: " + String.join(", ", accepted));
     }
 }

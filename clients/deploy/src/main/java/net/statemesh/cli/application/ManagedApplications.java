@@ -51,16 +51,14 @@ public final class ManagedApplications {
                     CliErrors.USAGE,
                     "'" + application.at("/metadata/name").asText()
                             + "' is the metadata service of a file system, which only the files commands can change.",
-                    List.of(),
-                    List.of("statemesh files --help"));
+                    "statemesh files --help");
         }
         if (application.at("/metadata/labels").has(ObjectServerNames.LABEL)) {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "'" + ObjectServerNames.NAME
                             + "' serves the project's buckets. It is removed with the last bucket.",
-                    List.of(),
-                    List.of("statemesh buckets list"));
+                    "statemesh buckets list");
         }
     }
 }

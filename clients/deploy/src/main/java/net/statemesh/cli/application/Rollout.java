@@ -131,8 +131,7 @@ public final class Rollout {
             throw new StateMeshException(
                     RolloutErrors.TIMEOUT,
                     "'" + name + "' is still terminating after " + timeout.toSeconds() + " s.",
-                    List.of(),
-                    List.of("statemesh apps explain " + name));
+                    "statemesh apps explain " + name);
         }
     }
 
@@ -250,6 +249,6 @@ public final class Rollout {
 
     private StateMeshException gone(String name) {
         return new StateMeshException(
-                RolloutErrors.GONE, "'" + name + "' was deleted meanwhile.", List.of(), List.of("statemesh apps list"));
+                RolloutErrors.GONE, "'" + name + "' was deleted meanwhile.", "statemesh apps list");
     }
 }

@@ -108,8 +108,8 @@ public record Runs(ApiClient api, String project) {
                 .orElseThrow(() -> new StateMeshException(
                         RunErrors.TIMEOUT,
                         "The zone has not started '" + run.name() + "' within " + timeout.toSeconds() + " s.",
-                        List.of(),
-                        List.of("statemesh status", "statemesh runs cancel " + run.name())));
+                        "statemesh status",
+                        "statemesh runs cancel " + run.name()));
     }
 
     public Optional<RunView> await(String name, Duration timeout, Predicate<RunView> wanted) {
@@ -119,8 +119,7 @@ public record Runs(ApiClient api, String project) {
                         state -> Optional.of(RunView.of(state.orElseThrow(() -> new StateMeshException(
                                         RunErrors.CANCELLED,
                                         "'" + name + "' was deleted meanwhile.",
-                                        List.of(),
-                                        List.of("statemesh runs list")))))
+                                        "statemesh runs list"))))
                                 .filter(wanted));
     }
 

@@ -57,8 +57,7 @@ public record WorkloadName(Kind kind, String name) {
                         CliErrors.USAGE,
                         "NAME is '" + text + "': the accepted value is an application, or KIND/NAME of one of "
                                 + Stream.of(Kind.values()).map(Kind::singular).collect(Collectors.joining(", ")) + ".",
-                        List.of(),
-                        List.of("statemesh apps list"))));
+                        "statemesh apps list")));
     }
 
     public String path(String project) {

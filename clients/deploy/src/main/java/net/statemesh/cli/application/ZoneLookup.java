@@ -26,8 +26,7 @@ public final class ZoneLookup {
                 .orElseThrow(() -> new StateMeshException(
                         ClientErrors.NOT_INSTALLED,
                         "This Kubernetes has no zone: ConfigMap statemesh-system/zone is missing.",
-                        List.of(),
-                        List.of("statemesh up")))
+                        "statemesh up"))
                 .path("data");
         try {
             return new ZoneSettings(

@@ -2,7 +2,6 @@
 package net.statemesh.cli.build;
 
 import java.text.Normalizer;
-import java.util.List;
 import java.util.Locale;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
@@ -44,8 +43,8 @@ public sealed interface BuildSource {
                     CliErrors.USAGE,
                     "NAME is missing, and '" + folder + "' does not yield one: a name has 1 to "
                             + Hostnames.MAX_APPLICATION_NAME_LENGTH + " of a-z, 0-9 and -.",
-                    List.of(),
-                    List.of("statemesh deploy NAME --path DIR", "statemesh deploy NAME --git URL"));
+                    "statemesh deploy NAME --path DIR",
+                    "statemesh deploy NAME --git URL");
         }
         return name;
     }

@@ -41,8 +41,7 @@ public final class ZoneRegistry {
                 throw new StateMeshException(
                         ImageErrors.REGISTRY_UNREACHABLE,
                         "Zone '" + zone.name() + "' has no registry to push to.",
-                        List.of(),
-                        List.of("--image REF of a registry that the nodes can reach"));
+                        "--image REF of a registry that the nodes can reach");
             }
             name = zone.registry();
         }

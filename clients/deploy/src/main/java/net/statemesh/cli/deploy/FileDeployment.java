@@ -46,8 +46,7 @@ record FileDeployment(DeployContext context, DeployMode mode, FileSettings setti
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "'" + String.join("', '", files.texts().keySet()) + "' has no " + noun + " '" + name + "'.",
-                    List.of(),
-                    List.of("leave NAME out"));
+                    "leave NAME out");
         }
         return selected;
     }

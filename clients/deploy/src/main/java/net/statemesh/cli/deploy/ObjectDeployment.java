@@ -71,8 +71,7 @@ final class ObjectDeployment {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "The name of " + write.manifest() + " is taken.",
-                        List.of(),
-                        List.of("leave --new out to update it"));
+                        "leave --new out to update it");
             }
             checked.put(key(write.manifest()), write);
         }

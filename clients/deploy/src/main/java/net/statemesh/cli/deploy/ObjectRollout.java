@@ -103,8 +103,8 @@ final class ObjectRollout {
     }
 
     private Optional<Progress> judge(Optional<JsonNode> state) {
-        object = state.orElseThrow(() ->
-                new StateMeshException(RolloutErrors.GONE, manifest + " was deleted meanwhile.", List.of(), List.of()));
+        object = state.orElseThrow(
+                () -> new StateMeshException(RolloutErrors.GONE, manifest + " was deleted meanwhile."));
         return Optional.of(Progress.of(manifest.kind(), object))
                 .filter(progress -> progress.state() != Progress.State.UNDERWAY);
     }

@@ -124,8 +124,7 @@ record SettingsDeployment(DeployContext context, DeployMode mode, DeployRequest.
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--port is '" + settings.port() + "': a static site uses port " + StaticSite.PORT + ".",
-                    List.of(),
-                    List.of("statemesh apps deploy " + request.name() + " --path DIR"));
+                    "statemesh apps deploy " + request.name() + " --path DIR");
         }
         return settings.withPort(listensOn);
     }
@@ -134,9 +133,7 @@ record SettingsDeployment(DeployContext context, DeployMode mode, DeployRequest.
         return new StateMeshException(
                 CliErrors.USAGE,
                 "'" + name + "' does not exist yet, so it needs --image, --path or -f.",
-                List.of(),
-                List.of(
-                        "statemesh apps deploy " + name + " --image REF --port 8080",
-                        "statemesh apps deploy " + name + " --path DIR"));
+                "statemesh apps deploy " + name + " --image REF --port 8080",
+                "statemesh apps deploy " + name + " --path DIR");
     }
 }

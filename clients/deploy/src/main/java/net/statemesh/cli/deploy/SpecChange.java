@@ -210,8 +210,7 @@ public final class SpecChange {
                                             .map(entrypoint -> entrypoint.path() + " to " + entrypoint.port())
                                             .toList())
                             + ".",
-                    List.of(),
-                    List.of("change the manifest and deploy it with -f"));
+                    "change the manifest and deploy it with -f");
         }
         return before.isEmpty()
                 ? List.of(Entrypoint.toPort(port))

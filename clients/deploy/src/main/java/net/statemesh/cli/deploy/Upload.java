@@ -103,7 +103,7 @@ public final class Upload {
     }
 
     static StateMeshException invalid(String sentence, String next) {
-        return new StateMeshException(CliErrors.USAGE, sentence, List.of(), List.of(next));
+        return new StateMeshException(CliErrors.USAGE, sentence, next);
     }
 
     private record Folder(

@@ -138,8 +138,8 @@ public final class FolderBuild {
                     CliErrors.USAGE,
                     (forDockerfile ? "--dockerfile and --target" : "--build-arg") + " cannot be used with '"
                             + plan.file() + "', by which '" + source + "' is deployed.",
-                    List.of(),
-                    List.of("leave that out", "--as KIND builds the folder as another project type"));
+                    "leave that out",
+                    "--as KIND builds the folder as another project type");
         }
     }
 }

@@ -112,6 +112,6 @@ public record LocalFiles(
     }
 
     private static StateMeshException unusable(Path folder, String what, String next) {
-        return new StateMeshException(CliErrors.MANIFEST, "'" + folder + "' " + what + ".", List.of(), List.of(next));
+        return new StateMeshException(CliErrors.MANIFEST, "'" + folder + "' " + what + ".", next);
     }
 }

@@ -77,8 +77,7 @@ public record LocalFolder(
                 throw new StateMeshException(
                         ImageErrors.FOLDER,
                         "The Dockerfile '" + name + "' is not a file in '" + this + "'.",
-                        List.of(),
-                        List.of("--dockerfile FILE, relative to that folder"));
+                        "--dockerfile FILE, relative to that folder");
             }
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -82,8 +82,7 @@ public final class Manifests {
             throw new StateMeshException(
                     CliErrors.MANIFEST,
                     "'" + source + "' has no Application in it.",
-                    List.of(),
-                    List.of("start with: apiVersion: " + ApiGroup.API_VERSION + ", kind: Application"));
+                    "start with: apiVersion: " + ApiGroup.API_VERSION + ", kind: Application");
         }
         return applications;
     }
@@ -172,8 +171,7 @@ public final class Manifests {
                 throw new StateMeshException(
                         CliErrors.MANIFEST,
                         "'" + source + "' is larger than " + maxBytes + " bytes.",
-                        List.of(),
-                        List.of("split it into several files"));
+                        "split it into several files");
             }
             return Encodings.text(bytes);
         } catch (CharConversionException e) {

@@ -38,8 +38,7 @@ public record Overrides(
             throw new StateMeshException(
                     CliErrors.USAGE,
                     "--pages and --start-command are mutually exclusive: a static site has a built-in server.",
-                    List.of(),
-                    List.of("leave one of them out"));
+                    "leave one of them out");
         }
     }
 
@@ -51,10 +50,7 @@ public record Overrides(
     private static void require(String flag, @Nullable String value, String regex, String accepted) {
         if (value != null && !value.matches(regex)) {
             throw new StateMeshException(
-                    CliErrors.USAGE,
-                    flag + " is '" + value + "': the accepted value is " + accepted + ".",
-                    List.of(),
-                    List.of());
+                    CliErrors.USAGE, flag + " is '" + value + "': the accepted value is " + accepted + ".");
         }
     }
 }

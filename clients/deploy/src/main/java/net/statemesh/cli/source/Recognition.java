@@ -95,8 +95,8 @@ public final class Recognition {
                     CliErrors.USAGE,
                     "--start-command, --build-command, --base-image, --build-image and --pages cannot be used with '"
                             + file + "'.",
-                    List.of(),
-                    List.of("leave them out", "--as LANGUAGE builds the sources instead"));
+                    "leave them out",
+                    "--as LANGUAGE builds the sources instead");
         }
         return new BuildPlan(kind, file, notes, null);
     }

@@ -21,7 +21,7 @@ public final class SourceErrors {
     private SourceErrors() {}
 
     static StateMeshException malformed(String file, String problem, String next) {
-        return new StateMeshException(MALFORMED, "'" + file + "' " + problem + ".", List.of(), List.of(next));
+        return new StateMeshException(MALFORMED, "'" + file + "' " + problem + ".", next);
     }
 
     static StateMeshException noStart(String file, String lookedFor, String add) {

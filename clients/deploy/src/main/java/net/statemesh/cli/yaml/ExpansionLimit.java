@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.yaml;
 
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 
@@ -31,8 +30,7 @@ public final class ExpansionLimit {
                     CliErrors.MANIFEST,
                     "With its aliases, variables and references, '" + source + "' exceeds the limit of " + maxChars
                             + " characters.",
-                    List.of(),
-                    List.of("split it, or repeat large values less often"));
+                    "split it, or repeat large values less often");
         }
     }
 }

@@ -47,10 +47,7 @@ public record YamlTree(JsonNode value, Map<String, Integer> lines) {
     public static List<YamlTree> parse(String text, String source) {
         if (text.length() > MAX_CHARS) {
             throw new StateMeshException(
-                    CliErrors.MANIFEST,
-                    "'" + source + "' is larger than " + MAX_CHARS + " characters.",
-                    List.of(),
-                    List.of("split it"));
+                    CliErrors.MANIFEST, "'" + source + "' is larger than " + MAX_CHARS + " characters.", "split it");
         }
         return parseAnySize(text, source);
     }

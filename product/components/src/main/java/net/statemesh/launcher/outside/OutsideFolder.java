@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
@@ -65,8 +64,7 @@ public final class OutsideFolder {
             throw new StateMeshException(
                     LauncherErrors.NOT_INSTALLED,
                     "no zone is installed at " + administrator.getMasterUrl() + ".",
-                    List.of(),
-                    List.of("statemesh zone install"));
+                    "statemesh zone install");
         }
         return ZoneSettings.from(found);
     }

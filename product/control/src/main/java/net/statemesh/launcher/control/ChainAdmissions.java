@@ -136,8 +136,7 @@ public final class ChainAdmissions {
             throw new StateMeshException(
                     ChainClientErrors.NOT_ADMITTED,
                     "the chain refused to " + purpose + " in transaction " + hash + ".",
-                    List.of(),
-                    List.of("statemesh chain zones list"));
+                    "statemesh chain zones list");
         }
         LOG.log(Level.INFO, "event=chain-registry-changed change=\"{0}\" transaction={1}", new Object[] {purpose, hash
         });

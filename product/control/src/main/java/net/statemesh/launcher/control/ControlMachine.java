@@ -114,8 +114,8 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
             throw new StateMeshException(
                     ClusterErrors.MACHINE_IN_USE,
                     "'zone " + record.phase().command + "' has not finished on this machine.",
-                    List.of(),
-                    List.of("run that command again to resume", "or start over: statemesh zone control reset"));
+                    "run that command again to resume",
+                    "or start over: statemesh zone control reset");
         }
     }
 
@@ -126,10 +126,8 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
                     ClusterErrors.MACHINE_IN_USE,
                     field + " is '" + given + "', but this control machine of zone "
                             + settings().name() + " has '" + present + "', which cannot be changed.",
-                    List.of(),
-                    List.of(
-                            "repeat the command with the existing value",
-                            "or start over: statemesh zone control reset"));
+                    "repeat the command with the existing value",
+                    "or start over: statemesh zone control reset");
         }
     }
 

@@ -67,10 +67,8 @@ public record ControlPlane(
             throw new StateMeshException(
                     ClusterErrors.ETCD_FAILED,
                     "the etcd data in " + machine.etcd().data() + " is missing.",
-                    List.of(),
-                    List.of(
-                            "if other control machines work, remove this one and join it again",
-                            "otherwise restore a backup: statemesh zone restore FILE --replace"));
+                    "if other control machines work, remove this one and join it again",
+                    "otherwise restore a backup: statemesh zone restore FILE --replace");
         }
         issueCertificates(machine);
         for (ControlComponent component : List.of(new EtcdComponent(machine), new ApiServerComponent(machine))) {

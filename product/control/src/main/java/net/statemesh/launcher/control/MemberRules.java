@@ -90,6 +90,6 @@ final class MemberRules {
     }
 
     static StateMeshException refused(String sentence, String next) {
-        return new StateMeshException(ClusterErrors.MEMBERSHIP_REFUSED, sentence, List.of(), List.of(next));
+        return new StateMeshException(ClusterErrors.MEMBERSHIP_REFUSED, sentence, next);
     }
 }

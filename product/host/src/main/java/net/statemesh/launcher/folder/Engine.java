@@ -2,7 +2,6 @@
 package net.statemesh.launcher.folder;
 
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Locale;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
@@ -35,8 +34,7 @@ public enum Engine {
                     LauncherErrors.ZONE_DIFFERS,
                     "'" + feature + "' does not apply to this zone, which was created with --engine " + of(folder)
                             + ".",
-                    List.of(),
-                    List.of("start a second zone: statemesh up --engine " + this + " --zone NAME"));
+                    "start a second zone: statemesh up --engine " + this + " --zone NAME");
         }
     }
 

@@ -54,8 +54,8 @@ public record ZoneRecord(
                 .orElseThrow(() -> new StateMeshException(
                         LauncherErrors.NO_ZONE,
                         "there is no zone in " + folder.root() + ".",
-                        List.of(),
-                        List.of("statemesh up", "name another zone: --data DIR")));
+                        "statemesh up",
+                        "name another zone: --data DIR"));
     }
 
     public String apiUrl() {

@@ -38,8 +38,7 @@ public final class OuterInterface {
                     LauncherErrors.BAD_OPTION,
                     "INTERFACE is '" + name
                             + "'; the accepted value is the name of an Ethernet interface of this machine.",
-                    List.of(),
-                    List.of("ip route show default"));
+                    "ip route show default");
         }
         index = found.getAsInt();
     }

@@ -102,8 +102,7 @@ public final class Underlay {
             throw new StateMeshException(
                     LauncherErrors.NO_FREE_NETWORK,
                     "the link " + plan.bridge() + " of this zone cannot be created.",
-                    List.of(),
-                    List.of("ip link show " + plan.bridge()));
+                    "ip link show " + plan.bridge());
         }
         plug(plan, machines);
         Firewall.open(plan);

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -63,10 +62,7 @@ final class BillingOptions {
             }
             if (pot == null || settlerKey == null) {
                 throw new StateMeshException(
-                        BillingErrors.INVALID,
-                        "--billing-pot and --settler-key need each other.",
-                        List.of(),
-                        List.of("pass both"));
+                        BillingErrors.INVALID, "--billing-pot and --settler-key need each other.", "pass both");
             }
             return Optional.of(
                     new BillingChoice.SharedChain(Pot.parse(read("--billing-pot", pot)), KeyFile.read(settlerKey)));

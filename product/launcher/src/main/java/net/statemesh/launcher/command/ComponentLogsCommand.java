@@ -10,7 +10,6 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.api.error.StateMeshException;
@@ -63,18 +62,16 @@ public final class ComponentLogsCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.NO_COMPONENT,
                     "the machines of this zone keep their own logs.",
-                    List.of(),
-                    List.of(
-                            "statemesh status lists each MACHINE/SERVICE",
-                            "statemesh dev node exec MACHINE -- statemesh host logs SERVICE"));
+                    "statemesh status lists each MACHINE/SERVICE",
+                    "statemesh dev node exec MACHINE -- statemesh host logs SERVICE");
         }
         Path log = folder.log(component);
         if (!Files.exists(log)) {
             throw new StateMeshException(
                     LauncherErrors.NO_COMPONENT,
                     "there is no log of '" + component + "' in " + folder.logs() + ".",
-                    List.of(),
-                    List.of("statemesh status", "an application's log: statemesh apps logs " + component));
+                    "statemesh status",
+                    "an application's log: statemesh apps logs " + component);
         }
         long end = Files.size(log);
         LogTail.of(log, tail).forEach(session.console()::result);

@@ -66,8 +66,7 @@ final class ControlOptions {
                     ClusterErrors.BAD_OPTION,
                     "--data '" + given + "' is not accepted: a control machine keeps its zone in "
                             + ControlMachine.FOLDER + ".",
-                    List.of(),
-                    List.of("leave out --data; to use another disk, mount it at /var/lib/statemesh"));
+                    "leave out --data; to use another disk, mount it at /var/lib/statemesh");
         }
         RootOnly.require(session, command, "only root can manage the services and keys of a machine.");
         return folder;

@@ -61,8 +61,7 @@ public final class DownCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--grace is " + graceSeconds + ".",
-                    List.of(),
-                    List.of("the accepted value is 0 to " + MAX_GRACE_SECONDS));
+                    "the accepted value is 0 to " + MAX_GRACE_SECONDS);
         }
         List<ZoneFolder> zones = RegionRecord.withDependents(folder);
         if (purge && !yes) {
@@ -126,8 +125,7 @@ public final class DownCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.NOT_CONFIRMED,
                     "nothing was removed: --purge was not confirmed.",
-                    List.of(),
-                    List.of("statemesh down --purge --yes"));
+                    "statemesh down --purge --yes");
         }
     }
 }

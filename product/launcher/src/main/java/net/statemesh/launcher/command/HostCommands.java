@@ -142,8 +142,7 @@ public final class HostCommands {
         @Override
         public Integer call() throws IOException {
             if (lines < 1) {
-                throw new StateMeshException(
-                        LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", List.of(), List.of("use 1 or more"));
+                throw new StateMeshException(LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", "use 1 or more");
             }
             boolean isProcess = Stream.of(SharedProcess.values())
                     .anyMatch(process -> process.role().equals(name));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.LauncherErrors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,8 +16,7 @@ final class InapplicableOptions {
                 throw new StateMeshException(
                         LauncherErrors.BAD_OPTION,
                         option + " does not apply to " + situation + ".",
-                        List.of(),
-                        List.of("leave out " + option));
+                        "leave out " + option);
             }
         }
     }

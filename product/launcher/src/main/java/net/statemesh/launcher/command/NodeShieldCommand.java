@@ -162,8 +162,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     option + " is " + found + "; the accepted value is " + accepted + ".",
-                    List.of(),
-                    List.of("statemesh node shield --help"));
+                    "statemesh node shield --help");
         }
     }
 }

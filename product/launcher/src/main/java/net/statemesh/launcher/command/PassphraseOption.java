@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
@@ -103,9 +102,7 @@ final class PassphraseOption {
         return new StateMeshException(
                 ZoneBackupErrors.BAD_PASSPHRASE,
                 sentence,
-                List.of(),
-                List.of(
-                        "put it in a file: --passphrase-file FILE",
-                        "or set " + VARIABLE + "; sudo passes it on only with --preserve-env=" + VARIABLE));
+                "put it in a file: --passphrase-file FILE",
+                "or set " + VARIABLE + "; sudo passes it on only with --preserve-env=" + VARIABLE);
     }
 }

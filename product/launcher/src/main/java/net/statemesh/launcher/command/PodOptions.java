@@ -59,15 +59,13 @@ final class PodOptions {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--storage needs pods, and --outside installs none.",
-                    List.of(),
-                    List.of("omit one of them"));
+                    "omit one of them");
         }
         if (!ZoneSettings.isNodeSelector(controlNodes)) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--control-nodes is '" + controlNodes + "', which is not a label selector.",
-                    List.of(),
-                    List.of("use KEY, !KEY, KEY=VALUE or KEY!=VALUE, separated by commas"));
+                    "use KEY, !KEY, KEY=VALUE or KEY!=VALUE, separated by commas");
         }
         if (isOutside()) {
             return List.of();
@@ -102,11 +100,9 @@ final class PodOptions {
             throw new StateMeshException(
                     LauncherErrors.NO_IMAGE,
                     "masters and routers need an image, and the zone has no registry for it.",
-                    List.of(),
-                    List.of(
-                            "--registry HOST:PORT pushes it there",
-                            "--image REF uses an existing image; statemesh zone image builds one",
-                            "--outside installs no pods"));
+                    "--registry HOST:PORT pushes it there",
+                    "--image REF uses an existing image; statemesh zone image builds one",
+                    "--outside installs no pods");
         }
         return settings.registry() + "/" + new ProductImage(Product.running()).reference();
     }

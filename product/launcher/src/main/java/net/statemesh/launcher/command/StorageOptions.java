@@ -48,8 +48,7 @@ final class StorageOptions {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--kubelet-folder is '" + choice.kubeletFolder + "'.",
-                    List.of(),
-                    List.of("it must be an absolute path, such as " + StorageSettings.USUAL_KUBELET_FOLDER));
+                    "it must be an absolute path, such as " + StorageSettings.USUAL_KUBELET_FOLDER);
         }
         return Optional.of(new StorageSettings(choice.kubeletFolder.toString(), choice.nearBuckets));
     }

@@ -2,7 +2,6 @@
 package net.statemesh.launcher.command;
 
 import java.nio.file.Path;
-import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
@@ -24,10 +23,8 @@ final class ZoneChoice {
             throw new StateMeshException(
                     ClusterErrors.MACHINE_IN_USE,
                     "this command is for local zones, and " + folder.root() + " belongs to a control machine.",
-                    List.of(),
-                    List.of(
-                            "manage this machine with 'statemesh host' and 'statemesh zone'",
-                            "or name a local zone: --data DIR"));
+                    "manage this machine with 'statemesh host' and 'statemesh zone'",
+                    "or name a local zone: --data DIR");
         }
         return folder;
     }

@@ -128,10 +128,7 @@ public final class ZoneCreateCommand implements Callable<Integer> {
     private Map<String, String> givenSettings() {
         if (withoutChain && !chain.isEmpty()) {
             throw new StateMeshException(
-                    ClusterErrors.BAD_OPTION,
-                    "--chain and --no-chain exclude each other.",
-                    List.of(),
-                    List.of("leave out one of them"));
+                    ClusterErrors.BAD_OPTION, "--chain and --no-chain exclude each other.", "leave out one of them");
         }
         Map<String, String> given = new LinkedHashMap<>(edge.given());
         Optional.ofNullable(httpsPort).ifPresent(port -> given.put("httpsPort", port.toString()));

@@ -61,8 +61,7 @@ public final class ZoneFolderCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--valid-days is " + validDays + ".",
-                    List.of(),
-                    List.of("the accepted value is 1 to " + MAX_DAYS));
+                    "the accepted value is 1 to " + MAX_DAYS);
         }
         ZoneFolder folder = new ZoneFolder(root.toAbsolutePath());
         if (Files.exists(folder.zoneJson())) {

@@ -2,7 +2,6 @@
 package net.statemesh.launcher.command;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -55,8 +54,7 @@ public final class ZoneImageCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "zone image needs exactly one destination.",
-                    List.of(),
-                    List.of("accepted: --output FILE, or --push HOST:PORT --kubeconfig FILE"));
+                    "accepted: --output FILE, or --push HOST:PORT --kubeconfig FILE");
         }
         return 0;
     }

@@ -129,10 +129,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
     public Integer call() {
         if (timeoutSeconds < 0) {
             throw new StateMeshException(
-                    LauncherErrors.BAD_OPTION,
-                    "--timeout is " + timeoutSeconds + ".",
-                    List.of(),
-                    List.of("use 0 or more"));
+                    LauncherErrors.BAD_OPTION, "--timeout is " + timeoutSeconds + ".", "use 0 or more");
         }
         ZoneSettings settings = settings();
         List<HasMetadata> processes = pods.objects(settings, storage.settings(), List.of());
@@ -144,10 +141,8 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.NO_CLUSTER,
                     "zone install needs --kubeconfig.",
-                    List.of(),
-                    List.of(
-                            "pass the kubeconfig of a cluster administrator",
-                            "--dry-run -o yaml prints the manifests without one"));
+                    "pass the kubeconfig of a cluster administrator",
+                    "--dry-run -o yaml prints the manifests without one");
         }
         Path administrator = kubeconfig;
         new Cluster(administrator).administer(client -> {
@@ -214,8 +209,8 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.API_MISSING,
                     "this server has no ValidatingAdmissionPolicies; nothing was changed.",
-                    List.of(),
-                    List.of("use Kubernetes 1.30 or later", "or omit --admission-policies"));
+                    "use Kubernetes 1.30 or later",
+                    "or omit --admission-policies");
         }
         session.console()
                 .progress(

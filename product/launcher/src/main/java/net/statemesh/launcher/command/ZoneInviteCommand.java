@@ -133,10 +133,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
     public Integer call() {
         if (valid.compareTo(SHORTEST) < 0 || valid.compareTo(LONGEST) > 0) {
             throw new StateMeshException(
-                    LauncherErrors.BAD_OPTION,
-                    "--valid is " + Ages.of(valid) + ".",
-                    List.of(),
-                    List.of("the accepted value is 1m to 30d"));
+                    LauncherErrors.BAD_OPTION, "--valid is " + Ages.of(valid) + ".", "the accepted value is 1m to 30d");
         }
         new Cluster(kubeconfig == null ? ZoneChoice.ofAnyKind(session).kubeconfig() : kubeconfig)
                 .administer(this::invite);
@@ -174,8 +171,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--name is missing; an invitation to this zone admits one machine under one name.",
-                    List.of(),
-                    List.of("statemesh zone invite --name NAME"));
+                    "statemesh zone invite --name NAME");
         }
         Map<String, String> labels = new HashMap<>(inviter.labels().own());
         labels.putAll(inviter.labels().reserved());

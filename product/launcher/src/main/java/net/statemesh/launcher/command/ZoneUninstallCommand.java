@@ -63,8 +63,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--timeout is " + timeoutSeconds + ".",
-                    List.of(),
-                    List.of("the accepted value is 1 to " + MAX_SECONDS));
+                    "the accepted value is 1 to " + MAX_SECONDS);
         }
         new Cluster(kubeconfig).administer(this::uninstall);
         return 0;

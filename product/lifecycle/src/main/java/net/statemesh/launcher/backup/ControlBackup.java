@@ -122,8 +122,7 @@ public final class ControlBackup {
                 throw new StateMeshException(
                         ZoneBackupErrors.BAD_TARGET,
                         file + " is the backup of a local zone, which cannot have control machines.",
-                        List.of(),
-                        List.of("run this on a control machine: statemesh zone backup FILE"));
+                        "run this on a control machine: statemesh zone backup FILE");
             }
             Command.run(List.of("sync", "--file-system", work.toString()));
             return use.of(

@@ -79,8 +79,7 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
                         ZoneBackupErrors.BAD_TARGET,
                         "this machine already has the data of zone "
                                 + present.settings().name() + ".",
-                        List.of(),
-                        List.of("to go back to the state of the backup, add --replace"));
+                        "to go back to the state of the backup, add --replace");
             }
             if (present.record().phase() == ControlRecord.Phase.ESTABLISHED
                     && Listening.at("127.0.0.1:" + ControlMachine.API_PORT)) {
@@ -96,10 +95,8 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
                         ClusterErrors.MEMBERSHIP_REFUSED,
                         "etcd still runs on " + other.name() + " at " + other.address()
                                 + ", so a restore would give the zone two control planes.",
-                        List.of(),
-                        List.of(
-                                "if the zone works, replace this machine with 'statemesh zone join'",
-                                "otherwise run 'statemesh host stop' and 'statemesh zone control reset' on all other control machines"));
+                        "if the zone works, replace this machine with 'statemesh zone join'",
+                        "otherwise run 'statemesh host stop' and 'statemesh zone control reset' on all other control machines");
             }
         }
     }

@@ -61,7 +61,7 @@ public final class ZoneBackup {
     }
 
     private static StateMeshException badDestination(String sentence, String next) {
-        return new StateMeshException(ZoneBackupErrors.BAD_DESTINATION, sentence, List.of(), List.of(next));
+        return new StateMeshException(ZoneBackupErrors.BAD_DESTINATION, sentence, next);
     }
 
     /** The file appears only when it is complete, and is read back before this returns. */

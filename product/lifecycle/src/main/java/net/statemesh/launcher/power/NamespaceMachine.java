@@ -131,10 +131,7 @@ public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord no
     public ProcessBuilder process(List<String> command) throws IOException {
         if (!hasPower()) {
             throw new StateMeshException(
-                    LauncherErrors.NO_POWER,
-                    name() + " is powered off.",
-                    List.of(),
-                    List.of("statemesh dev node start " + name()));
+                    LauncherErrors.NO_POWER, name() + " is powered off.", "statemesh dev node start " + name());
         }
         ProcessBuilder process = new ProcessBuilder(inside(command));
         process.environment()

@@ -69,8 +69,7 @@ public final class VirtualNode {
             throw new StateMeshException(
                     LauncherErrors.NO_ZONE,
                     "zone " + zone.name() + " is stopped, so " + name + " is powered off and disconnected.",
-                    List.of(),
-                    List.of("statemesh up"));
+                    "statemesh up");
         }
         return found;
     }
@@ -100,8 +99,7 @@ public final class VirtualNode {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "zone " + zone.name() + " has no elections, so " + node.name() + " builds no tower.",
-                    List.of(),
-                    List.of("statemesh up --elections"));
+                    "statemesh up --elections");
         }
         requirePower("its Tower Service is stopped");
         String tower = TowerProgram.component(node.name());
@@ -153,8 +151,7 @@ public final class VirtualNode {
             throw new StateMeshException(
                     LauncherErrors.NO_POWER,
                     node.name() + " is powered off, so " + consequence + " already.",
-                    List.of(),
-                    List.of("statemesh dev node start " + node.name()));
+                    "statemesh dev node start " + node.name());
         }
     }
 

@@ -98,10 +98,7 @@ public final class Up {
                         .orElse(true);
         if (!hasChain) {
             throw new StateMeshException(
-                    LauncherErrors.BAD_OPTION,
-                    "--bridge needs a zone with its own chain.",
-                    List.of(),
-                    List.of("add --validators 1"));
+                    LauncherErrors.BAD_OPTION, "--bridge needs a zone with its own chain.", "add --validators 1");
         }
         addsBridge = true;
     }

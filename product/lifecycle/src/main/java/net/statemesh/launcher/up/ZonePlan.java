@@ -133,8 +133,7 @@ final class ZonePlan {
                         LauncherErrors.ZONE_DIFFERS,
                         "this zone is running with different values of "
                                 + String.join(", ", new TreeSet<>(options.edge().keySet())) + ".",
-                        List.of(),
-                        List.of("run statemesh down, then repeat this command"));
+                        "run statemesh down, then repeat this command");
             }
             return wanted;
         } catch (IllegalArgumentException e) {
@@ -156,11 +155,9 @@ final class ZonePlan {
             throw new StateMeshException(
                     LauncherErrors.ZONE_DIFFERS,
                     "this zone exists with " + option + " " + existing + ", not " + wanted + ".",
-                    List.of(),
-                    List.of(
-                            "leave out " + option,
-                            "or delete the zone and its data: statemesh down --purge",
-                            "or start a second zone in another folder: --data DIR"));
+                    "leave out " + option,
+                    "or delete the zone and its data: statemesh down --purge",
+                    "or start a second zone in another folder: --data DIR");
         }
     }
 

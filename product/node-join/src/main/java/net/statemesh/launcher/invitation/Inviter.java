@@ -107,8 +107,7 @@ public final class Inviter {
         return new StateMeshException(
                 InvitationErrors.OWN_ENGINE,
                 "this is a local zone on the embedded API server: no other machine can join it.",
-                List.of(),
-                List.of("install a zone on Kubernetes or k3s, and invite machines to that: statemesh zone install"));
+                "install a zone on Kubernetes or k3s, and invite machines to that: statemesh zone install");
     }
 
     private List<URI> rpc(List<String> wished) {
@@ -169,6 +168,6 @@ public final class Inviter {
     }
 
     private static StateMeshException noWayIn(String sentence, String next) {
-        return new StateMeshException(InvitationErrors.NO_WAY_IN, sentence, List.of(), List.of(next));
+        return new StateMeshException(InvitationErrors.NO_WAY_IN, sentence, next);
     }
 }

@@ -31,8 +31,7 @@ public record Membership(String zone, String node, List<String> rpc, String oper
                     (asked == null ? "the host's name" : "--name") + " is '" + name
                             + "'; a node name can have up to " + Hostnames.MAX_LABEL_LENGTH
                             + " characters from a-z, 0-9, - and dots.",
-                    List.of(),
-                    List.of("--name NAME"));
+                    "--name NAME");
         }
         present.ifPresent(membership -> membership.requireSame(zone, name));
         return name;
@@ -44,8 +43,7 @@ public record Membership(String zone, String node, List<String> rpc, String oper
                     JoinErrors.JOINED_OTHERWISE,
                     "this machine is " + node + " in " + zone + ", and cannot be " + askedNode + " in " + askedZone
                             + " as well.",
-                    List.of(),
-                    List.of("leave first, which deregisters its tower: statemesh node leave"));
+                    "leave first, which deregisters its tower: statemesh node leave");
         }
     }
 }

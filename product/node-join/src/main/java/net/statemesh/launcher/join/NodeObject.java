@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Annotations;
@@ -36,11 +35,8 @@ final class NodeObject {
             throw new StateMeshException(
                     JoinErrors.BAD_NAME,
                     "the zone has another machine with the name '" + name + "'; nothing was changed.",
-                    List.of(),
-                    List.of(
-                            "choose another one: --name NAME",
-                            "if that machine is gone, the zone's administrator frees the name: kubectl delete node "
-                                    + name));
+                    "choose another one: --name NAME",
+                    "if that machine is gone, the zone's administrator frees the name: kubectl delete node " + name);
         }
     }
 

@@ -41,8 +41,7 @@ final class FilesRecipe implements ServiceRecipe {
             throw new StateMeshException(
                     LauncherErrors.PACKAGES_MISSING,
                     "File systems need PostgreSQL, which is not installed on the master's machine.",
-                    List.of(),
-                    List.of("ask the zone's administrator to install the package postgresql there"));
+                    "ask the zone's administrator to install the package postgresql there");
         }
         for (Path bin : installed) {
             Path version = bin.resolve("..").normalize();

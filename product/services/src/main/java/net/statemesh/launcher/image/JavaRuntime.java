@@ -71,8 +71,8 @@ final class JavaRuntime {
             throw new StateMeshException(
                     LauncherErrors.COMMAND_FAILED,
                     "this Java runtime cannot link another one: " + jlink + " is missing.",
-                    List.of(),
-                    List.of("use a JDK 25", "or use an image that is already in a registry: --image REF"));
+                    "use a JDK 25",
+                    "or use an image that is already in a registry: --image REF");
         }
         List<String> command = new ArrayList<>(List.of(
                 jlink.toString(),

@@ -69,8 +69,7 @@ final class ServiceImageDraft {
                 throw new StateMeshException(
                         LauncherErrors.PACKAGES_MISSING,
                         "The master's machine lacks " + program + ".",
-                        List.of(),
-                        List.of("ask the zone's administrator to install the package " + debianPackage + " there"));
+                        "ask the zone's administrator to install the package " + debianPackage + " there");
             }
         }
         programs.forEach(this::addHostFile);

@@ -58,10 +58,8 @@ record BuildJob(ApiClient api, String project, String name, BuildSize size, List
                     BuildErrors.NOT_ALLOWED,
                     "A build in the zone is a Job, and '" + api.who().user() + "' may not create Jobs in project '"
                             + project + "'.",
-                    List.of(),
-                    List.of(
-                            "sign in as an owner of the project",
-                            "with a deploy token, build on a Linux machine with buildah"));
+                    "sign in as an owner of the project",
+                    "with a deploy token, build on a Linux machine with buildah");
         }
     }
 

@@ -77,8 +77,7 @@ public record BuildSize(long cpuMillis, long memoryBytes) {
             throw new StateMeshException(
                     CliErrors.USAGE,
                     flag + " is '" + text + "': the accepted value is a quantity of " + accepted + ".",
-                    List.of(),
-                    List.of("for example: --build-cpu 2 --build-memory 4Gi"));
+                    "for example: --build-cpu 2 --build-memory 4Gi");
         }
         return value;
     }

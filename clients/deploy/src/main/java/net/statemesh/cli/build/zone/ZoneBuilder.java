@@ -80,8 +80,8 @@ public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilde
             throw new StateMeshException(
                     SourceErrors.GIT,
                     "The zone cannot fetch '" + git + "': it accepts only https:// and http:// addresses.",
-                    List.of(),
-                    List.of("use the repository's HTTPS address", "with the CLI, install git on your machine"));
+                    "use the repository's HTTPS address",
+                    "with the CLI, install git on your machine");
         }
     }
 }

@@ -66,8 +66,7 @@ public final class SourceFolder {
             throw new StateMeshException(
                     ImageErrors.FOLDER,
                     "'" + path + "' is " + (Files.exists(path) ? "not a folder." : "missing."),
-                    List.of(),
-                    List.of("give a folder that exists"));
+                    "give a folder that exists");
         }
         try {
             this.folder = path.toRealPath();

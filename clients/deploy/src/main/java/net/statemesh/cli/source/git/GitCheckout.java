@@ -102,8 +102,7 @@ public record GitCheckout(Path folder, String commit) {
             throw new StateMeshException(
                     SourceErrors.GIT,
                     "'" + address + "' names the folder '" + address.folder() + "', which the commit does not have.",
-                    List.of(),
-                    List.of("name it from the top of the repository: URL#REF:FOLDER"));
+                    "name it from the top of the repository: URL#REF:FOLDER");
         }
         return folder;
     }

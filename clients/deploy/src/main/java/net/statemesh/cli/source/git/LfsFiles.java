@@ -94,8 +94,8 @@ final class LfsFiles {
                     SourceErrors.GIT,
                     "'" + address + "' has more in Git LFS than the " + MAX_FILES + " files and " + (MAX_BYTES >> 30)
                             + " GiB that a deploy fetches.",
-                    List.of(),
-                    List.of("select a folder with URL#REF:FOLDER", "keep large data in a bucket or a volume"));
+                    "select a folder with URL#REF:FOLDER",
+                    "keep large data in a bucket or a volume");
         }
     }
 

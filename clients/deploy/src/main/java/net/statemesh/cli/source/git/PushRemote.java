@@ -65,8 +65,8 @@ public final class PushRemote {
             throw new StateMeshException(
                     SourceErrors.GIT,
                     "The repository has a remote '" + name + "' that points elsewhere.",
-                    List.of(),
-                    List.of("--remote NAME", "git remote remove " + name));
+                    "--remote NAME",
+                    "git remote remove " + name);
         }
         git.run(FAILED, List.of(), "init", "--quiet", "--bare", "--template=", bare.toString());
         Path hooks = Files.createDirectories(bare.resolve("hooks"));
