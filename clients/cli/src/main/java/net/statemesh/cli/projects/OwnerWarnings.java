@@ -3,8 +3,7 @@ package net.statemesh.cli.projects;
 
 import java.util.ArrayList;
 import java.util.List;
-import net.statemesh.api.access.UserNames;
-import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
 
@@ -27,14 +26,10 @@ final class OwnerWarnings {
     }
 
     private static boolean isUnknown(ApiClient api, String user) {
-        try {
-            return api.list("/api/v1/namespaces/" + UserNames.NAMESPACE + "/serviceaccounts").stream()
-                    .noneMatch(account -> account.at("/metadata/name").asText().equals(user));
-        } catch (StateMeshException e) {
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return false;
-            }
-            throw e;
-        }
+        return ClientErrors.unlessForbidden(
+                () -> api.list(UserObjects.ACCOUNTS).stream()
+                        .noneMatch(
+                                account -> account.at("/metadata/name").asText().equals(user)),
+                false);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.BillingNames;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
@@ -101,14 +100,7 @@ public final class ZoneAccess implements AutoCloseable {
      * objects.
      */
     public Optional<JsonNode> read(String path) {
-        try {
-            return own().findPath(path);
-        } catch (StateMeshException e) {
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ClientErrors.unlessForbidden(() -> own().findPath(path), Optional.empty());
     }
 
     private ZoneSettings readSettings() {

@@ -33,7 +33,9 @@ public final class RequiredSecrets {
                 .flatMap(variable -> Stream.ofNullable(variable.secret()));
         List<String> missing = Stream.concat(variables, next.secrets().stream().map(Mounts.Secret::secret))
                 .distinct()
-                .flatMap(entry -> problem(api, project, entry).stream())
+                // A deploy token cannot read Secrets. A missing one then shows in the application's status.
+                .flatMap(entry ->
+                        ClientErrors.unlessForbidden(() -> problem(api, project, entry).stream(), Stream.empty()))
                 .distinct()
                 .limit(MAX_SHOWN)
                 .toList();
@@ -49,16 +51,7 @@ public final class RequiredSecrets {
     }
 
     private static Optional<String> problem(ApiClient api, String project, EnvVariable.SecretKey entry) {
-        Optional<JsonNode> secret;
-        try {
-            secret = api.find(ApiPaths.secrets(project) + "/" + ApiPaths.encode(entry.name()));
-        } catch (StateMeshException e) {
-            // A deploy token cannot read Secrets. A missing one then shows in the application's status.
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        Optional<JsonNode> secret = api.find(ApiPaths.secrets(project) + "/" + ApiPaths.encode(entry.name()));
         if (secret.isEmpty()) {
             return Optional.of("the Secret '" + entry.name() + "' does not exist");
         }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.billing;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
@@ -17,17 +17,10 @@ public final class ZonePrices {
 
     /** Returns empty in a zone without billing, where users have no permission to read the list. */
     public static Optional<PriceList> find(ApiClient api) {
-        try {
-            return api.findPath(PATH)
-                    .map(found -> PriceList.of(found.path("data")
-                            .propertyStream()
-                            .collect(Collectors.toMap(
-                                    Map.Entry::getKey, entry -> entry.getValue().asText()))));
-        } catch (StateMeshException e) {
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ClientErrors.<Optional<JsonNode>>unlessForbidden(() -> api.findPath(PATH), Optional.empty())
+                .map(found -> PriceList.of(found.path("data")
+                        .propertyStream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().asText()))));
     }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.client;
 
+import java.util.function.Supplier;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
+import net.statemesh.api.error.StateMeshException;
 
 /** The error codes for failed requests to the API server. */
 public final class ClientErrors {
@@ -32,4 +34,16 @@ public final class ClientErrors {
     public static final ErrorCode TOKEN = new ErrorCode("SM-CLIENT-020", ErrorKind.NOT_AUTHORISED);
 
     private ClientErrors() {}
+
+    /** Returns the result of a request, or {@code otherwise} if the user lacks the permission for it. */
+    public static <T> T unlessForbidden(Supplier<T> request, T otherwise) {
+        try {
+            return request.get();
+        } catch (StateMeshException e) {
+            if (e.code().equals(FORBIDDEN)) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
 }

@@ -13,13 +13,11 @@ import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.ReplicaStatus;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.client.ClientErrors;
 
 /**
  * Tells the user about paths that an image declares with {@code VOLUME} and that would lose their data. An instance
@@ -57,18 +55,11 @@ final class ImageVolumeWarnings {
                 .map(ReplicaStatus::name)
                 .collect(Collectors.toSet());
         String selector = "?fieldSelector=" + ApiPaths.encode("reason=" + Reason.IMAGE_VOLUME_NOT_PERSISTENT);
-        try {
-            applications.api().list(ApiPaths.events(applications.project()) + selector).stream()
-                    .filter(event ->
-                            replicas.contains(event.at("/involvedObject/name").asText()))
-                    .forEach(event ->
-                            show(application.name(), event.path("message").asText()));
-        } catch (StateMeshException e) {
-            // a deploy token may not read events
-            if (!e.code().equals(ClientErrors.FORBIDDEN)) {
-                throw e;
-            }
-        }
+        // A deploy token may not read events.
+        applications.api().listIfAllowed(ApiPaths.events(applications.project()) + selector).stream()
+                .filter(event ->
+                        replicas.contains(event.at("/involvedObject/name").asText()))
+                .forEach(event -> show(application.name(), event.path("message").asText()));
     }
 
     private void show(String name, String warning) {

@@ -66,14 +66,9 @@ public record QuotaCheck(Applications applications, DeployListener listener) {
     }
 
     private Optional<JsonNode> project() {
-        try {
-            return applications.api().findPath(ApiPaths.project(applications.project()));
-        } catch (StateMeshException e) {
-            if (!e.code().equals(ClientErrors.FORBIDDEN)) {
-                throw e;
-            }
-            return Optional.empty(); // A deploy token cannot read the Project. The rollout will report the quota.
-        }
+        // A deploy token cannot read the Project. The rollout will report the quota.
+        return ClientErrors.unlessForbidden(
+                () -> applications.api().findPath(ApiPaths.project(applications.project())), Optional.empty());
     }
 
     private static Map<String, ApplicationSpec> byName(Stream<JsonNode> objects) {
