@@ -19,6 +19,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.text.Nearest;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +47,7 @@ record ProjectDomains(ApiClient api, String project) {
                     List.of(),
                     hints(name));
         });
-        ObjectNode domain = JsonNodeFactory.instance
-                .objectNode()
-                .put("apiVersion", ApiGroup.API_VERSION)
-                .put("kind", "CustomDomain");
-        domain.putObject("metadata").put("name", name);
+        ObjectNode domain = TokenAccounts.object(ApiGroup.API_VERSION, "CustomDomain", name);
         // An explicit empty value also detaches an application that another client has set.
         ObjectNode spec = domain.putObject("spec").put("application", application);
         if (bucket != null) {

@@ -2,9 +2,7 @@
 package net.statemesh.cli.prices;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceErrors;
 import net.statemesh.api.price.PriceList;
@@ -12,6 +10,7 @@ import net.statemesh.api.price.Prices;
 import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.billing.ZonePrices;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 
 /** The {@code prices} group, and access to the zone's price list. */
 public final class PriceCommands {
@@ -41,12 +40,6 @@ public final class PriceCommands {
     }
 
     static Prices offerOf(JsonNode node) {
-        return Prices.offeredBy(strings(node.at("/metadata/annotations")));
-    }
-
-    private static Map<String, String> strings(JsonNode object) {
-        return object.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().asText()));
+        return Prices.offeredBy(ApiObjects.texts(node.at("/metadata/annotations")));
     }
 }

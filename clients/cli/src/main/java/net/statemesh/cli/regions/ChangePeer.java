@@ -12,6 +12,7 @@ import net.statemesh.api.region.ZoneProject;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.directory.RegionErrors;
 import net.statemesh.machine.DnsNames;
 import picocli.CommandLine.Command;
@@ -113,12 +114,7 @@ final class ChangePeer implements Callable<Integer> {
                     "statemesh peers list");
         }
         if (present.isEmpty()) {
-            ObjectNode empty = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("apiVersion", "v1")
-                    .put("kind", "ConfigMap");
-            empty.putObject("metadata").put("name", RegionNames.PEERS);
-            api.apply(path, empty, false);
+            api.apply(path, TokenAccounts.object("v1", "ConfigMap", RegionNames.PEERS), false);
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         if (shareDomain) {

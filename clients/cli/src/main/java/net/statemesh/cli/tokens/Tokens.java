@@ -9,6 +9,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.client.TokenAccounts;
@@ -72,12 +73,7 @@ record Tokens(ApiClient api, String project) {
     private void grant(ObjectNode role, String account, String uid) {
         String name = role.at("/metadata/name").asText();
         ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "RoleBinding", name);
-        binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", "Role").put("name", name);
-        binding.putArray("subjects")
-                .addObject()
-                .put("kind", "ServiceAccount")
-                .put("namespace", project)
-                .put("name", account);
+        ApiObjects.bind(binding, "Role", name, project, account);
         String within = "/apis/" + RBAC + "/v1/namespaces/" + ApiPaths.encode(project);
         api.create(within + "/roles", owned(role, account, uid));
         api.create(within + "/rolebindings", owned(binding, account, uid));
@@ -88,14 +84,7 @@ record Tokens(ApiClient api, String project) {
     }
 
     private static ObjectNode owned(ObjectNode object, String account, String uid) {
-        object.withObject("/metadata")
-                .putArray("ownerReferences")
-                .addObject()
-                .put("apiVersion", "v1")
-                .put("kind", "ServiceAccount")
-                .put("name", account)
-                .put("uid", uid);
-        return object;
+        return ApiObjects.addOwner(object, "v1", "ServiceAccount", account, uid);
     }
 
     private TokenAccounts accounts() {

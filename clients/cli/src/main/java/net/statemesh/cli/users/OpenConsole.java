@@ -12,6 +12,7 @@ import net.statemesh.cli.access.ConsoleClient;
 import net.statemesh.cli.access.Logins;
 import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.output.Documents;
@@ -79,21 +80,9 @@ public final class OpenConsole implements Callable<Integer> {
                 TokenAccounts.object("v1", "ServiceAccount", ACCOUNT).put("automountServiceAccountToken", false);
         UserObjects.create(api, NAMESPACE + "/serviceaccounts", account);
         ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "ClusterRoleBinding", "statemesh-" + ACCOUNT);
-        binding.withArray("/metadata/ownerReferences")
-                .addObject()
-                .put("apiVersion", "v1")
-                .put("kind", "Namespace")
-                .put("name", SystemNames.NAMESPACE)
-                .put("uid", api.get(NAMESPACE).at("/metadata/uid").asText());
-        binding.putObject("roleRef")
-                .put("apiGroup", RBAC)
-                .put("kind", "ClusterRole")
-                .put("name", "cluster-admin");
-        binding.putArray("subjects")
-                .addObject()
-                .put("kind", "ServiceAccount")
-                .put("name", ACCOUNT)
-                .put("namespace", SystemNames.NAMESPACE);
+        String namespaceUid = api.get(NAMESPACE).at("/metadata/uid").asText();
+        ApiObjects.addOwner(binding, "v1", "Namespace", SystemNames.NAMESPACE, namespaceUid);
+        ApiObjects.bind(binding, "ClusterRole", "cluster-admin", SystemNames.NAMESPACE, ACCOUNT);
         UserObjects.create(api, BINDINGS, binding);
         ObjectNode request = TokenAccounts.object("authentication.k8s.io/v1", "TokenRequest", ACCOUNT);
         request.putObject("spec").put("expirationSeconds", Logins.SHORTEST.toSeconds());

@@ -2,7 +2,6 @@
 package net.statemesh.cli.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
 import org.jspecify.annotations.Nullable;
@@ -341,9 +341,7 @@ final class RestoreVolume extends VolumeVerb {
                     "restore under another name",
                     "statemesh volumes delete " + name);
         }
-        ObjectNode claim =
-                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
-        claim.putObject("metadata").put("name", name);
+        ObjectNode claim = TokenAccounts.object("v1", "PersistentVolumeClaim", name);
         claim.withArray("/spec/accessModes").add("ReadWriteOnce");
         claim.withObject("/spec/resources/requests")
                 .put("storage", Quantities.ofBytes(bytes).toString());

@@ -14,6 +14,7 @@ import net.statemesh.cli.access.Logins;
 import net.statemesh.cli.access.Secrets;
 import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.console.zone.ZoneAccess;
@@ -41,12 +42,12 @@ record SingleUse(ZoneAccess zone, InstantSource clock) {
         secret.putObject("data").put("token", login.token().getBytes(UTF_8));
         zone.own()
                 .find(UserObjects.SECRETS + "/" + login.login())
-                .ifPresent(owner -> secret.withArray("/metadata/ownerReferences")
-                        .addObject()
-                        .put("apiVersion", "v1")
-                        .put("kind", "Secret")
-                        .put("name", login.login())
-                        .put("uid", owner.at("/metadata/uid").asText()));
+                .ifPresent(owner -> ApiObjects.addOwner(
+                        secret,
+                        "v1",
+                        "Secret",
+                        login.login(),
+                        owner.at("/metadata/uid").asText()));
         return UserObjects.create(zone.own(), UserObjects.SECRETS, secret);
     }
 

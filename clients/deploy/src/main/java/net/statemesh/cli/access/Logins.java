@@ -13,6 +13,7 @@ import java.util.UUID;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
 
@@ -125,13 +126,7 @@ public record Logins(ApiClient api, String namespace) {
                 .put(METHOD, terms.method)
                 .put(EXPIRES, terms.expires.toString())
                 .put(RENEWABLE_UNTIL, terms.renewableUntil.toString());
-        secret.withArray("/metadata/ownerReferences")
-                .addObject()
-                .put("apiVersion", "v1")
-                .put("kind", "ServiceAccount")
-                .put("name", user)
-                .put("uid", accountUid);
-        return secret;
+        return ApiObjects.addOwner(secret, "v1", "ServiceAccount", user, accountUid);
     }
 
     private static Login login(JsonNode secret) {

@@ -12,6 +12,7 @@ import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.TokenAccounts;
@@ -155,15 +156,7 @@ public record Members(ApiClient api, String project) {
     private ObjectNode binding(String name, String user, ProjectRole role) {
         ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "RoleBinding", name);
         binding.withObject("/metadata/labels").put(ProjectRole.MEMBER_LABEL, user);
-        binding.putObject("roleRef")
-                .put("apiGroup", RBAC)
-                .put("kind", "ClusterRole")
-                .put("name", role.clusterRole());
-        binding.putArray("subjects")
-                .addObject()
-                .put("kind", "ServiceAccount")
-                .put("name", user)
-                .put("namespace", UserNames.NAMESPACE);
+        ApiObjects.bind(binding, "ClusterRole", role.clusterRole(), UserNames.NAMESPACE, user);
         return binding;
     }
 

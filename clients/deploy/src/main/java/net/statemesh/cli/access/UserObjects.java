@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.Conflicts;
@@ -31,7 +31,7 @@ public final class UserObjects {
 
     /** Returns the settings as they are stored, which may be invalid. */
     public static Map<String, String> storedSettings(ApiClient api) {
-        return api.find(SETTINGS).map(map -> texts(map.path("data"))).orElse(Map.of());
+        return api.find(SETTINGS).map(map -> ApiObjects.texts(map.path("data"))).orElse(Map.of());
     }
 
     public static SignInSettings settings(ApiClient api) {
@@ -43,7 +43,7 @@ public final class UserObjects {
         return Conflicts.retry(() -> {
             Optional<JsonNode> stored = api.find(SETTINGS);
             Map<String, String> before =
-                    stored.map(map -> texts(map.path("data"))).orElse(Map.of());
+                    stored.map(map -> ApiObjects.texts(map.path("data"))).orElse(Map.of());
             Map<String, String> after = new HashMap<>(before);
             change.accept(after);
             SignInSettings settings = new SignInSettings(after);
@@ -64,14 +64,8 @@ public final class UserObjects {
     /** Returns the zone's public settings. */
     public static ZoneSettings zone(ApiClient api) {
         ConfigMap settings = new ConfigMap();
-        settings.setData(texts(api.get(ApiPaths.zoneSettings()).path("data")));
+        settings.setData(ApiObjects.texts(api.get(ApiPaths.zoneSettings()).path("data")));
         return ZoneSettings.from(settings);
-    }
-
-    private static Map<String, String> texts(JsonNode object) {
-        return object.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, field -> field.getValue().asText()));
     }
 
     /** Deletes an object. Returns false if it did not exist, for example because another caller has just deleted it. */

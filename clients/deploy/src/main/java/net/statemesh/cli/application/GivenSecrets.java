@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.TokenAccounts;
 
 /**
  * Manages the Secrets that {@code --secret} and compose files create. Each content gets its own Secret, so that a
@@ -41,17 +42,10 @@ public final class GivenSecrets {
                 .filter(each -> each.path("data").equals(data))
                 .findFirst()
                 .orElseGet(() -> {
-                    ObjectNode made = JsonNodeFactory.instance
-                            .objectNode()
-                            .put("apiVersion", "v1")
-                            .put("kind", "Secret");
-                    made.putObject("metadata")
-                            .put(
-                                    "name",
-                                    application + "-"
-                                            + UUID.randomUUID().toString().substring(0, 8))
-                            .putObject("labels")
-                            .put(LABEL, application);
+                    String name =
+                            application + "-" + UUID.randomUUID().toString().substring(0, 8);
+                    ObjectNode made = TokenAccounts.object("v1", "Secret", name);
+                    made.withObject("/metadata/labels").put(LABEL, application);
                     made.set("data", data);
                     unwritten.add(made);
                     return made;

@@ -19,6 +19,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.api.run.RunStatus;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
@@ -44,15 +45,10 @@ public record Runs(ApiClient api, String project) {
                 .objectNode()
                 .put("apiVersion", ApiGroup.API_VERSION)
                 .put("kind", "Run");
-        ObjectNode metadata = run.putObject("metadata")
-                .put("generateName", application == null ? "run-" : application.name() + "-run-");
+        run.putObject("metadata").put("generateName", application == null ? "run-" : application.name() + "-run-");
         if (application != null) {
-            metadata.putArray("ownerReferences")
-                    .addObject()
-                    .put("apiVersion", ApiGroup.API_VERSION)
-                    .put("kind", "Application")
-                    .put("name", application.name())
-                    .put("uid", application.object().at("/metadata/uid").asText());
+            String uid = application.object().at("/metadata/uid").asText();
+            ApiObjects.addOwner(run, ApiGroup.API_VERSION, "Application", application.name(), uid);
         }
         return run;
     }
