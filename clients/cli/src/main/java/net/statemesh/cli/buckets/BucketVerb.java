@@ -9,8 +9,6 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
-import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,11 +60,6 @@ abstract class BucketVerb implements Callable<Integer> {
 
     /** Prints the bucket if the user asked for a document or its name, and returns whether it did. */
     final boolean print(BucketView bucket) {
-        if (output.format().isDocument()) {
-            session.console().result(Documents.text(bucket.document(), output.format()));
-        } else if (output.format() == Format.NAME) {
-            session.console().result(bucket.name());
-        }
-        return output.format().isDocument() || output.format() == Format.NAME;
+        return output.print(session.console(), bucket.name(), bucket::document);
     }
 }

@@ -8,7 +8,6 @@ import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import picocli.CommandLine.Command;
@@ -41,11 +40,8 @@ abstract class FilesVerb implements Callable<Integer> {
 
     /** Prints the result in the format of {@code --output}. */
     final void print(String name, JsonNode document, Consumer<Facts> describe) {
-        Console console = session.console();
-        switch (output.format()) {
-            case JSON, YAML -> console.result(Documents.text(document, output.format()));
-            case NAME -> console.result(name);
-            case TABLE, WIDE -> describe.accept(new Facts(console));
+        if (!output.print(session.console(), name, () -> document)) {
+            describe.accept(new Facts(session.console()));
         }
     }
 }

@@ -8,8 +8,6 @@ import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
-import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Mixin;
@@ -70,11 +68,7 @@ abstract class VmChange extends VmVerb {
     }
 
     final int print(String resultName, JsonNode document) {
-        if (output.format().isDocument()) {
-            session.console().result(Documents.text(document, output.format()));
-        } else if (output.format() == Format.NAME) {
-            session.console().result(resultName);
-        }
+        output.print(session.console(), resultName, () -> document);
         return 0;
     }
 }

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.volumes.VolumeSnapshots;
@@ -31,10 +30,8 @@ final class VmInfo extends VmVerb {
     @Override
     int run(ProjectVms machines, Console console) {
         VmView machine = machines.find(name);
-        switch (output.format()) {
-            case JSON, YAML -> console.result(Documents.text(machine.document(), output.format()));
-            case NAME -> console.result(name);
-            case TABLE, WIDE -> describe(machine, machines.volumesOf(machine), new Facts(console));
+        if (!output.print(console, name, machine::document)) {
+            describe(machine, machines.volumesOf(machine), new Facts(console));
         }
         return 0;
     }

@@ -54,7 +54,8 @@ final class DeleteVolume extends VolumeVerb {
                 session,
                 "Delete the volume '" + volume.name() + "' (" + Sizes.binary(volume.sizeBytes()) + ")" + consequence)) {
             console.done(volumes.delete(volume, purge));
-            report(
+            output.print(
+                    console,
                     volume.name(),
                     () -> volume.document().put("phase", "Deleted").put("purged", purge));
         }
@@ -98,7 +99,10 @@ final class DeleteVolume extends VolumeVerb {
         if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' permanently?")) {
             new VolumeSnapshots(volumes).remove(name, which);
             session.console().done("deleted  snapshot " + name + "/" + which);
-            report(which, () -> volumes.find(name).document().put("deletedSnapshot", which));
+            output.print(
+                    session.console(),
+                    which,
+                    () -> volumes.find(name).document().put("deletedSnapshot", which));
         }
     }
 }

@@ -45,7 +45,7 @@ final class TakeSnapshot extends VolumeVerb {
                     + name + "/" + snapshot);
         }
         if (output.format().isDocument()) {
-            report(snapshot, () -> volumes.find(name).document().put("snapshot", snapshot));
+            output.print(console, snapshot, () -> volumes.find(name).document().put("snapshot", snapshot));
         } else {
             console.result(snapshot);
         }

@@ -11,7 +11,6 @@ import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.Sizes;
 import picocli.CommandLine.Parameters;
@@ -28,10 +27,8 @@ final class VolumeInfo extends VolumeVerb {
     @Override
     void run(ProjectVolumes volumes, Console console) {
         VolumeView volume = volumes.find(name);
-        switch (output.format()) {
-            case JSON, YAML -> console.result(Documents.text(volume.document(), output.format()));
-            case NAME -> console.result(volume.name());
-            default -> describe(volume, volume.isDeleted() ? List.of() : users(volumes, volume), new Facts(console));
+        if (!output.print(console, volume.name(), volume::document)) {
+            describe(volume, volume.isDeleted() ? List.of() : users(volumes, volume), new Facts(console));
         }
     }
 

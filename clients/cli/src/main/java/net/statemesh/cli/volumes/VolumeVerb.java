@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -12,8 +10,6 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
-import net.statemesh.cli.output.Format;
 import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,18 +45,9 @@ abstract class VolumeVerb implements Callable<Integer> {
         return 0;
     }
 
-    /** Prints the result for {@code -o json}, {@code -o yaml} and {@code -o name}. */
-    final void report(String name, Supplier<JsonNode> document) {
-        if (output.format().isDocument()) {
-            session.console().result(Documents.text(document.get(), output.format()));
-        } else if (output.format() == Format.NAME) {
-            session.console().result(name);
-        }
-    }
-
     /** The result is the volume as {@code volumes info} shows it now. */
     final void reportVolume(ProjectVolumes volumes, String name) {
-        report(name, () -> volumes.find(name).document());
+        output.print(session.console(), name, () -> volumes.find(name).document());
     }
 
     final void warn(String text) {
