@@ -2,44 +2,29 @@
 package net.statemesh.cli.buckets;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.OutputOption;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A command for one bucket. */
-@Command(mixinStandardHelpOptions = true)
-abstract class BucketVerb implements Callable<Integer> {
-    final Session session;
-
+abstract class BucketVerb extends ProjectVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the bucket.")
     String name = "";
 
-    @Mixin
-    final OutputOption output = new OutputOption();
-
-    @Mixin
-    private final ProjectOption project = new ProjectOption();
-
     BucketVerb(Session session) {
-        this.session = session;
+        super(session);
     }
 
     /** Returns the exit code. */
     abstract int run(ProjectBuckets buckets, Console console);
 
     @Override
-    public Integer call() {
-        try (ApiClient api = session.api()) {
-            return run(new ProjectBuckets(api, project.name(session)), session.console());
-        }
+    protected final int runIn(ApiClient api, String project) {
+        return run(new ProjectBuckets(api, project), session.console());
     }
 
     /** Unless {@code --no-wait} is given, waits until a change is in force, and throws if the bucket is stuck. */

@@ -6,19 +6,16 @@ import static net.statemesh.cli.CommandEntry.leaf;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.CommandEntry;
-import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Listing;
-import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,27 +34,16 @@ public final class DomainCommands {
                 leaf("remove", "Remove a custom domain.", Remove::new));
     }
 
-    @Command(mixinStandardHelpOptions = true)
-    private abstract static class Verb implements Callable<Integer> {
-        final Session session;
-
-        @Mixin
-        final OutputOption output = new OutputOption();
-
-        @Mixin
-        private final ProjectOption project = new ProjectOption();
-
+    private abstract static class Verb extends ProjectVerb {
         Verb(Session session) {
-            this.session = session;
+            super(session);
         }
 
         abstract void run(ProjectDomains domains);
 
         @Override
-        public final Integer call() {
-            try (ApiClient api = session.api()) {
-                run(new ProjectDomains(api, project.name(session)));
-            }
+        protected final int runIn(ApiClient api, String project) {
+            run(new ProjectDomains(api, project));
             return 0;
         }
 

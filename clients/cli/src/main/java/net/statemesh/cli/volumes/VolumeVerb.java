@@ -1,47 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import java.util.concurrent.Callable;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The options and the output that all {@code volumes} commands share. */
-@Command(mixinStandardHelpOptions = true)
-abstract class VolumeVerb implements Callable<Integer> {
-    final Session session;
-
-    @Mixin
-    final OutputOption output = new OutputOption();
-
-    @Mixin
-    private final ProjectOption project = new ProjectOption();
-
+/** The base of the {@code volumes} commands. */
+abstract class VolumeVerb extends ProjectVerb {
     @Spec
     private @Nullable CommandSpec command;
 
     VolumeVerb(Session session) {
-        this.session = session;
+        super(session);
     }
 
     abstract void run(ProjectVolumes volumes, Console console);
 
     @Override
-    public Integer call() {
-        try (ApiClient api = session.api()) {
-            run(new ProjectVolumes(api, project.name(session)), session.console());
-        }
+    protected final int runIn(ApiClient api, String project) {
+        run(new ProjectVolumes(api, project), session.console());
         return 0;
     }
 
