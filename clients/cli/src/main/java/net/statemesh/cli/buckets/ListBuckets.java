@@ -27,13 +27,7 @@ final class ListBuckets extends ProjectVerb {
                 Column.of("SIZE", BucketView::size),
                 Column.of("QUOTA", bucket -> Objects.toString(bucket.spec().quota(), "-")),
                 Column.of("ACCESS", BucketView::access),
-                Column.of(
-                        "AGE",
-                        bucket -> Ages.since(
-                                bucket.document()
-                                        .at("/metadata/creationTimestamp")
-                                        .asText(),
-                                now)),
+                Column.of("AGE", bucket -> Ages.ofObject(bucket.document(), now)),
                 Column.of("REASON", bucket -> Objects.toString(bucket.status().reason(), "-")),
                 Column.wide("URL", bucket -> Objects.toString(bucket.status().url(), "-")));
         new Listing<>(columns, BucketView::name, BucketView::document)

@@ -23,13 +23,7 @@ final class ListFileSystems extends FilesVerb {
                 Column.of("PHASE", FileSystemView::phase),
                 Column.of("QUOTA", FileSystemView::quota),
                 Column.of("BUCKET", FileSystemView::bucket),
-                Column.of(
-                        "AGE",
-                        each -> Ages.since(
-                                each.document()
-                                        .at("/metadata/creationTimestamp")
-                                        .asText(),
-                                now)));
+                Column.of("AGE", each -> Ages.ofObject(each.document(), now)));
         new Listing<>(columns, FileSystemView::name, FileSystemView::document)
                 .print(
                         fileSystems.all(),

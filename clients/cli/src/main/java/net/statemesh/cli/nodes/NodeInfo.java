@@ -125,7 +125,7 @@ public final class NodeInfo implements Callable<Integer> {
                     pod.at("/metadata/namespace").asText(),
                     pod.at("/metadata/name").asText(),
                     pod.at("/status/phase").asText("-"),
-                    Ages.since(pod.at("/metadata/creationTimestamp").asText(""), now)));
+                    Ages.ofObject(pod, now)));
             console.result("");
             table.lines(Table.MAX_COLUMNS - 2).forEach(line -> console.result("  " + line));
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.output;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -13,6 +14,11 @@ public final class Ages {
     private static final long YEAR = 365 * DAY;
 
     private Ages() {}
+
+    /** Returns the age of a Kubernetes object. */
+    public static String ofObject(JsonNode object, Instant now) {
+        return since(object.at("/metadata/creationTimestamp").asText(""), now);
+    }
 
     /** Formats the time since an RFC 3339 instant. Empty text gives {@code -}, and other text is returned unchanged. */
     public static String since(String instant, Instant now) {

@@ -37,13 +37,7 @@ final class ListVms extends VmVerb {
                                 .collect(Collectors.joining(","))),
                 Column.of("MODE", VmView::accelerator),
                 Column.of("NODE", machine -> Objects.toString(machine.status().node(), "-")),
-                Column.of(
-                        "AGE",
-                        machine -> Ages.since(
-                                machine.document()
-                                        .at("/metadata/creationTimestamp")
-                                        .asText(),
-                                now)),
+                Column.of("AGE", machine -> Ages.ofObject(machine.document(), now)),
                 Column.of("REASON", machine -> Objects.toString(machine.status().reason(), "-")),
                 Column.wide("URLS", machine -> String.join(",", machine.status().urls())));
         new Listing<>(columns, VmView::name, VmView::document)
