@@ -14,13 +14,13 @@ record Credentials(Map<String, String> variables) {
     static final String PASSPHRASE = "STATEMESH_FILES_PASSPHRASE";
 
     Optional<String> passphrase() {
-        return value(PASSPHRASE);
+        return BucketOptions.value(variables, PASSPHRASE);
     }
 
     /** Returns the keys and connection settings for a bucket. */
     BackupAccess bucket(BucketOptions options, String url, BackupAccess defaults) {
         for (String variable : List.of(FileSystemNames.ACCESS_KEY, FileSystemNames.SECRET_KEY)) {
-            if (value(variable).isEmpty()) {
+            if (BucketOptions.value(variables, variable).isEmpty()) {
                 throw FileSystemErrors.of(
                         FileSystemErrors.INVALID,
                         variable + " is not set, and " + url + " needs a key.",
@@ -49,13 +49,6 @@ record Credentials(Map<String, String> variables) {
                 entries.getOrDefault(FileSystemNames.SESSION_TOKEN, ""),
                 entries.getOrDefault(FileSystemNames.CA_BUNDLE, ""),
                 bucket.virtualHosted());
-    }
-
-    /** A file of variables that was saved on Windows leaves a carriage return on each value. */
-    private Optional<String> value(String name) {
-        return Optional.ofNullable(variables.get(name))
-                .map(text -> text.replaceFirst("\r$", ""))
-                .filter(text -> !text.isEmpty());
     }
 
     @Override

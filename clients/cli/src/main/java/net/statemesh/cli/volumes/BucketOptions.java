@@ -160,7 +160,7 @@ public final class BucketOptions {
     }
 
     /** A file of variables that was saved on Windows leaves a carriage return on each value. */
-    private static Optional<String> value(Map<String, String> variables, String name) {
+    public static Optional<String> value(Map<String, String> variables, String name) {
         return Optional.ofNullable(variables.get(name))
                 .map(text -> text.replaceFirst("\r$", ""))
                 .filter(text -> !text.isEmpty());
