@@ -3,10 +3,9 @@ package net.statemesh.cli.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import net.statemesh.images.Digest;
 
 /** Random values that must not be guessed, and digests under which they can be stored. */
 public final class Secrets {
@@ -23,10 +22,6 @@ public final class Secrets {
 
     /** Returns the SHA-256 digest in hexadecimal. */
     public static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Digest.sha256().digest(text.getBytes(UTF_8)));
     }
 }

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedSet;
@@ -15,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.images.Digest;
 import net.statemesh.images.ImageBuilder;
 import net.statemesh.images.OciImage;
 import net.statemesh.images.WorkFolder;
@@ -59,7 +59,7 @@ public final class ProductImage {
      */
     public String reference() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Digest.sha256();
             digest.update(text(product.version()));
             digest.update(Files.readAllBytes(product.javaHome().resolve("release")));
             Path machine = product.javaHome().resolve("lib/server/libjvm.so");
@@ -69,8 +69,6 @@ public final class ProductImage {
             return REPOSITORY + ":" + HexFormat.of().formatHex(digest.digest()).substring(0, TAG_CHARS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 
