@@ -49,7 +49,7 @@ record ApiServerComponent(ControlMachine machine) implements ControlComponent {
     }
 
     private static ZoneIdentity client(String name) {
-        return new ZoneIdentity(name, new Subject(name), Usage.CLIENT, List.of(), List.of());
+        return ZoneIdentity.client(name, new Subject(name));
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.Optional;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.zone.install.UpstreamSettings;
 
@@ -19,12 +18,7 @@ record ControllerManagerComponent(ControlMachine machine) implements ControlComp
 
     @Override
     public List<ZoneIdentity> identities() {
-        return List.of(new ZoneIdentity(
-                name(),
-                new Subject("system:kube-controller-manager"),
-                Usage.CLIENT_AND_SERVER,
-                List.of(),
-                List.of("127.0.0.1")));
+        return List.of(ZoneIdentity.peer(name(), new Subject("system:kube-controller-manager"), "127.0.0.1"));
     }
 
     @Override
