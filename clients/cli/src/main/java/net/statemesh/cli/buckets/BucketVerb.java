@@ -2,46 +2,29 @@
 package net.statemesh.cli.buckets;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.ProjectOption;
+import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Documents;
-import net.statemesh.cli.output.Format;
-import net.statemesh.cli.output.OutputOption;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** A command for one bucket. */
-@Command(mixinStandardHelpOptions = true)
-abstract class BucketVerb implements Callable<Integer> {
-    final Session session;
-
+abstract class BucketVerb extends ProjectVerb {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the bucket.")
     String name = "";
 
-    @Mixin
-    final OutputOption output = new OutputOption();
-
-    @Mixin
-    private final ProjectOption project = new ProjectOption();
-
     BucketVerb(Session session) {
-        this.session = session;
+        super(session);
     }
 
     /** Returns the exit code. */
     abstract int run(ProjectBuckets buckets, Console console);
 
     @Override
-    public Integer call() {
-        try (ApiClient api = session.api()) {
-            return run(new ProjectBuckets(api, project.name(session)), session.console());
-        }
+    protected final int runIn(ApiClient api, String project) {
+        return run(new ProjectBuckets(api, project), session.console());
     }
 
     /** Unless {@code --no-wait} is given, waits until a change is in force, and throws if the bucket is stuck. */
@@ -62,11 +45,6 @@ abstract class BucketVerb implements Callable<Integer> {
 
     /** Prints the bucket if the user asked for a document or its name, and returns whether it did. */
     final boolean print(BucketView bucket) {
-        if (output.format().isDocument()) {
-            session.console().result(Documents.text(bucket.document(), output.format()));
-        } else if (output.format() == Format.NAME) {
-            session.console().result(bucket.name());
-        }
-        return output.format().isDocument() || output.format() == Format.NAME;
+        return output.print(session.console(), bucket.name(), bucket::document);
     }
 }

@@ -54,7 +54,8 @@ final class DeleteVolume extends VolumeVerb {
                 session,
                 "Delete the volume '" + volume.name() + "' (" + Sizes.binary(volume.sizeBytes()) + ")" + consequence)) {
             console.done(volumes.delete(volume, purge));
-            report(
+            output.print(
+                    console,
                     volume.name(),
                     () -> volume.document().put("phase", "Deleted").put("purged", purge));
         }
@@ -90,7 +91,7 @@ final class DeleteVolume extends VolumeVerb {
 
     private void deleteSnapshot(ProjectVolumes volumes, String which) {
         if (!volumes.findOwn(name).wantedSnapshots().contains(which)) {
-            throw VolumeErrors.of(
+            throw new StateMeshException(
                     VolumeErrors.UNKNOWN,
                     "'" + name + "' has no snapshot '" + which + "'.",
                     "statemesh volumes info " + name);
@@ -98,7 +99,10 @@ final class DeleteVolume extends VolumeVerb {
         if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' permanently?")) {
             new VolumeSnapshots(volumes).remove(name, which);
             session.console().done("deleted  snapshot " + name + "/" + which);
-            report(which, () -> volumes.find(name).document().put("deletedSnapshot", which));
+            output.print(
+                    session.console(),
+                    which,
+                    () -> volumes.find(name).document().put("deletedSnapshot", which));
         }
     }
 }

@@ -19,6 +19,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.api.run.RunStatus;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
@@ -44,15 +45,10 @@ public record Runs(ApiClient api, String project) {
                 .objectNode()
                 .put("apiVersion", ApiGroup.API_VERSION)
                 .put("kind", "Run");
-        ObjectNode metadata = run.putObject("metadata")
-                .put("generateName", application == null ? "run-" : application.name() + "-run-");
+        run.putObject("metadata").put("generateName", application == null ? "run-" : application.name() + "-run-");
         if (application != null) {
-            metadata.putArray("ownerReferences")
-                    .addObject()
-                    .put("apiVersion", ApiGroup.API_VERSION)
-                    .put("kind", "Application")
-                    .put("name", application.name())
-                    .put("uid", application.object().at("/metadata/uid").asText());
+            String uid = application.object().at("/metadata/uid").asText();
+            ApiObjects.addOwner(run, ApiGroup.API_VERSION, "Application", application.name(), uid);
         }
         return run;
     }
@@ -108,8 +104,8 @@ public record Runs(ApiClient api, String project) {
                 .orElseThrow(() -> new StateMeshException(
                         RunErrors.TIMEOUT,
                         "The zone has not started '" + run.name() + "' within " + timeout.toSeconds() + " s.",
-                        List.of(),
-                        List.of("statemesh status", "statemesh runs cancel " + run.name())));
+                        "statemesh status",
+                        "statemesh runs cancel " + run.name()));
     }
 
     public Optional<RunView> await(String name, Duration timeout, Predicate<RunView> wanted) {
@@ -119,8 +115,7 @@ public record Runs(ApiClient api, String project) {
                         state -> Optional.of(RunView.of(state.orElseThrow(() -> new StateMeshException(
                                         RunErrors.CANCELLED,
                                         "'" + name + "' was deleted meanwhile.",
-                                        List.of(),
-                                        List.of("statemesh runs list")))))
+                                        "statemesh runs list"))))
                                 .filter(wanted));
     }
 

@@ -141,8 +141,7 @@ public final class HostCommands {
         @Override
         public Integer call() throws IOException {
             if (lines < 1) {
-                throw new StateMeshException(
-                        LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", List.of(), List.of("use 1 or more"));
+                throw new StateMeshException(LauncherErrors.BAD_OPTION, "--tail is " + lines + ".", "use 1 or more");
             }
 
             select(session, command, SharedProcess.named(name).isPresent() ? List.of() : List.of(name));
