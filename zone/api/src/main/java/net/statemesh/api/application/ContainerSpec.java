@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,139 +135,79 @@ public record ContainerSpec(
     }
 
     public ContainerSpec withCommand(List<String> newCommand, List<String> newArgs) {
-        return new ContainerSpec(
-                name,
-                image,
-                newCommand,
-                newArgs,
-                env,
-                resources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> {
+            copy.command = newCommand;
+            copy.args = newArgs;
+        });
     }
 
     public ContainerSpec withImage(String newImage) {
-        return new ContainerSpec(
-                name,
-                newImage,
-                command,
-                args,
-                env,
-                resources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> copy.image = newImage);
     }
 
     public ContainerSpec withProcess(@Nullable String newWorkingDir, @Nullable String newUser) {
-        return new ContainerSpec(
-                name,
-                image,
-                command,
-                args,
-                env,
-                resources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                newWorkingDir,
-                newUser,
-                stopSignal);
+        return with(copy -> {
+            copy.workingDir = newWorkingDir;
+            copy.user = newUser;
+        });
     }
 
     public ContainerSpec withEnv(List<EnvVariable> newEnv) {
-        return new ContainerSpec(
-                name,
-                image,
-                command,
-                args,
-                newEnv,
-                resources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> copy.env = newEnv);
     }
 
     public ContainerSpec withResources(@Nullable ComputeResources newResources) {
-        return new ContainerSpec(
-                name,
-                image,
-                command,
-                args,
-                env,
-                newResources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> copy.resources = newResources);
     }
 
     public ContainerSpec withPorts(List<PortSpec> newPorts) {
-        return new ContainerSpec(
-                name,
-                image,
-                command,
-                args,
-                env,
-                resources,
-                newPorts,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> copy.ports = newPorts);
     }
 
     public ContainerSpec withProbes(
             @Nullable ProbeSpec readiness, @Nullable ProbeSpec liveness, @Nullable ProbeSpec startup) {
-        return new ContainerSpec(
-                name,
-                image,
-                command,
-                args,
-                env,
-                resources,
-                ports,
-                readiness,
-                liveness,
-                startup,
-                workingDir,
-                user,
-                stopSignal);
+        return with(copy -> {
+            copy.readinessProbe = readiness;
+            copy.livenessProbe = liveness;
+            copy.startupProbe = startup;
+        });
     }
 
     public ContainerSpec withStopSignal(@Nullable String signal) {
+        return with(copy -> copy.stopSignal = signal);
+    }
+
+    private ContainerSpec with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new ContainerSpec(
                 name,
-                image,
-                command,
-                args,
-                env,
-                resources,
-                ports,
-                readinessProbe,
-                livenessProbe,
-                startupProbe,
-                workingDir,
-                user,
-                signal);
+                copy.image,
+                copy.command,
+                copy.args,
+                copy.env,
+                copy.resources,
+                copy.ports,
+                copy.readinessProbe,
+                copy.livenessProbe,
+                copy.startupProbe,
+                copy.workingDir,
+                copy.user,
+                copy.stopSignal);
+    }
+
+    private final class Copy {
+        private String image = ContainerSpec.this.image;
+        private List<String> command = ContainerSpec.this.command;
+        private List<String> args = ContainerSpec.this.args;
+        private List<EnvVariable> env = ContainerSpec.this.env;
+        private @Nullable ComputeResources resources = ContainerSpec.this.resources;
+        private List<PortSpec> ports = ContainerSpec.this.ports;
+        private @Nullable ProbeSpec readinessProbe = ContainerSpec.this.readinessProbe;
+        private @Nullable ProbeSpec livenessProbe = ContainerSpec.this.livenessProbe;
+        private @Nullable ProbeSpec startupProbe = ContainerSpec.this.startupProbe;
+        private @Nullable String workingDir = ContainerSpec.this.workingDir;
+        private @Nullable String user = ContainerSpec.this.user;
+        private @Nullable String stopSignal = ContainerSpec.this.stopSignal;
     }
 }

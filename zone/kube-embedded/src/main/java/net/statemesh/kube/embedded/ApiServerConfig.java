@@ -127,57 +127,23 @@ public record ApiServerConfig(
     }
 
     public ApiServerConfig withServiceAddresses(Ipv4Range range) {
-        return new ApiServerConfig(
-                dataDirectory,
-                listen,
-                certificate,
-                key,
-                clientCa,
-                kubeletClientCertificate,
-                kubeletClientKey,
-                kubeletCa,
-                nodeLabels,
-                Optional.of(range),
-                podAccess,
-                exemptions,
-                podCheck);
+        return with(Optional.of(range), podAccess, exemptions, podCheck);
     }
 
     public ApiServerConfig withPodAccess(PodAccess access) {
-        return new ApiServerConfig(
-                dataDirectory,
-                listen,
-                certificate,
-                key,
-                clientCa,
-                kubeletClientCertificate,
-                kubeletClientKey,
-                kubeletCa,
-                nodeLabels,
-                serviceAddresses,
-                Optional.of(access),
-                exemptions,
-                podCheck);
+        return with(serviceAddresses, Optional.of(access), exemptions, podCheck);
     }
 
     public ApiServerConfig withExemptions(Exemptions more) {
-        return new ApiServerConfig(
-                dataDirectory,
-                listen,
-                certificate,
-                key,
-                clientCa,
-                kubeletClientCertificate,
-                kubeletClientKey,
-                kubeletCa,
-                nodeLabels,
-                serviceAddresses,
-                podAccess,
-                more,
-                podCheck);
+        return with(serviceAddresses, podAccess, more, podCheck);
     }
 
     public ApiServerConfig withPodCheck(PodCheck check) {
+        return with(serviceAddresses, podAccess, exemptions, check);
+    }
+
+    private ApiServerConfig with(
+            Optional<Ipv4Range> range, Optional<PodAccess> access, Exemptions exempt, PodCheck check) {
         return new ApiServerConfig(
                 dataDirectory,
                 listen,
@@ -188,9 +154,9 @@ public record ApiServerConfig(
                 kubeletClientKey,
                 kubeletCa,
                 nodeLabels,
-                serviceAddresses,
-                podAccess,
-                exemptions,
+                range,
+                access,
+                exempt,
                 check);
     }
 
