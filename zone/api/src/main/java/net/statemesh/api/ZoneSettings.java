@@ -132,10 +132,7 @@ public record ZoneSettings(
         }
         data.putAll(edge.toData());
         return new ConfigMapBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(SystemNames.ZONE_CONFIG_MAP)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.ZONE_CONFIG_MAP))
                 .withData(data)
                 .build();
     }

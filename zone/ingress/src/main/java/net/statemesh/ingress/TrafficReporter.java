@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.traffic.TrafficReport;
 import net.statemesh.daemon.Daemon;
@@ -58,10 +59,7 @@ final class TrafficReporter implements AutoCloseable {
     /** Passing the object keeps the client from reading it first, which routers lack permission to do. */
     private void write(TrafficReport report) {
         ConfigMap traffic = new ConfigMapBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(SystemNames.TRAFFIC_CONFIG_MAP)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.TRAFFIC_CONFIG_MAP))
                 .build();
         String change = client.getKubernetesSerialization().asJson(Map.of("data", Map.of(key, report.text())));
         client.resource(traffic).patch(PatchContext.of(PatchType.JSON_MERGE), change);

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -108,9 +109,7 @@ final class Rehearsal {
 
     private static Node node() {
         return new NodeBuilder()
-                .withNewMetadata()
-                .withName(NAME)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(NAME))
                 .withNewStatus()
                 .addNewCondition()
                 .withType("Ready")

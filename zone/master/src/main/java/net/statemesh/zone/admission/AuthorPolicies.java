@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdm
 import java.util.List;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.access.UserNames;
 
 /** Protects the annotations from which the master takes the author of a release. */
@@ -31,9 +32,7 @@ final class AuthorPolicies {
                     value: %s || variables.previous == '' ? %s : variables.previous}]""".formatted(Annotations.AUTHOR, CREATES_RELEASE, USER);
         return List.of(
                 new MutatingAdmissionPolicyBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(NAME))
                         .withNewSpec()
                         .withFailurePolicy("Fail")
                         .withReinvocationPolicy("IfNeeded")
@@ -54,9 +53,7 @@ final class AuthorPolicies {
                         .endSpec()
                         .build(),
                 new MutatingAdmissionPolicyBindingBuilder()
-                        .withNewMetadata()
-                        .withName(NAME)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(NAME))
                         .withNewSpec()
                         .withPolicyName(NAME)
                         .endSpec()

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmiss
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicySpecBuilder;
 import java.util.List;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 
 /**
  * Builds a ValidatingAdmissionPolicy and its binding. The policy denies a request if an expression is false or fails.
@@ -79,15 +80,11 @@ final class PolicyBuilder {
     List<HasMetadata> build() {
         return List.of(
                 new ValidatingAdmissionPolicyBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(name))
                         .withSpec(spec.build())
                         .build(),
                 new ValidatingAdmissionPolicyBindingBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(name))
                         .withNewSpec()
                         .withPolicyName(name)
                         .withValidationActions("Deny")

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.plan.application.UdpPortUse;
@@ -43,10 +44,7 @@ final class UdpPortLedger {
 
     private static ConfigMap configMap(Map<String, String> data) {
         return new ConfigMapBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(SystemNames.UDP_PORTS_CONFIG_MAP)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.UDP_PORTS_CONFIG_MAP))
                 .withData(data)
                 .build();
     }

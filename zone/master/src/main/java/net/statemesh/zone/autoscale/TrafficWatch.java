@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -73,10 +74,7 @@ final class TrafficWatch implements AutoCloseable {
         List<String> gone = gone();
         if (present.isEmpty()) {
             client.resource(new ConfigMapBuilder()
-                            .withNewMetadata()
-                            .withNamespace(SystemNames.NAMESPACE)
-                            .withName(SystemNames.TRAFFIC_CONFIG_MAP)
-                            .endMetadata()
+                            .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.TRAFFIC_CONFIG_MAP))
                             .build())
                     .create();
         } else if (!gone.isEmpty()) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
@@ -123,13 +124,7 @@ final class KeySecrets {
                 .withName(name)
                 .addToLabels(BucketSecret.LABEL, bucket.name())
                 .addToAnnotations(NONCE, key.nonce())
-                .addNewOwnerReference()
-                .withApiVersion(ApiGroup.API_VERSION)
-                .withKind(bucket.getKind())
-                .withName(bucket.name())
-                .withUid(bucket.getMetadata().getUid())
-                .withController(true)
-                .endOwnerReference()
+                .addToOwnerReferences(ObjectMetadata.controllerReference(bucket))
                 .endMetadata()
                 .withData(Secrets.encode(address.secretEntries(credentials)))
                 .build();

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.EdgeSettings;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.api.validation.RuleValidation;
@@ -151,10 +152,7 @@ final class Accounts {
                     .get();
             if (secret == null) {
                 secret = client.resource(new SecretBuilder()
-                                .withNewMetadata()
-                                .withNamespace(SystemNames.NAMESPACE)
-                                .withName(SECRET)
-                                .endMetadata()
+                                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SECRET))
                                 .addToStringData(KEYS, KeyText.fresh())
                                 .build())
                         .create();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
 import net.statemesh.zone.plan.certificate.OrderSchedule;
@@ -110,11 +111,7 @@ final class KeptCertificate {
                 key, Base64.getEncoder().encodeToString(value.toString().getBytes(StandardCharsets.UTF_8))));
         data.values().removeIf(String::isEmpty);
         SecretBuilder next = secret == null
-                ? new SecretBuilder()
-                        .withNewMetadata()
-                        .withNamespace(CertificateSecrets.NAMESPACE)
-                        .withName(domain)
-                        .endMetadata()
+                ? new SecretBuilder().withMetadata(ObjectMetadata.named(CertificateSecrets.NAMESPACE, domain))
                 : secret.edit();
         var resource = client.resource(next.withData(data).build());
         secret = secret == null ? resource.create() : resource.update();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.domain.CertificateSecrets;
 
 /**
@@ -101,10 +102,7 @@ record RetiredCertificates(KubernetesClient client, InstantSource clock) {
 
     private static SecretBuilder secret(String name, Secret source, UnaryOperator<String> renamed) {
         return new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace(CertificateSecrets.NAMESPACE)
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(CertificateSecrets.NAMESPACE, name))
                 .withData(source.getData().entrySet().stream()
                         .collect(Collectors.toMap(entry -> renamed.apply(entry.getKey()), Map.Entry::getValue)));
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.daemon.Daemon;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,10 +83,8 @@ final class EventWriter implements AutoCloseable {
         try {
             // Given only a name, the client would read the Event first.
             client.resource(new EventBuilder()
-                            .withNewMetadata()
-                            .withNamespace(event.getMetadata().getNamespace())
-                            .withName(before.name())
-                            .endMetadata()
+                            .withMetadata(
+                                    ObjectMetadata.named(event.getMetadata().getNamespace(), before.name()))
                             .build())
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import net.statemesh.api.ObjectMetadata;
 
 /**
  * Deletes objects with preconditions. A late request, for example from a former leader, must not delete another object
@@ -43,10 +44,9 @@ public final class ExactDeletion {
                 path(seen) + "/eviction",
                 "POST",
                 new EvictionBuilder()
-                        .withNewMetadata()
-                        .withNamespace(seen.getMetadata().getNamespace())
-                        .withName(seen.getMetadata().getName())
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(
+                                seen.getMetadata().getNamespace(),
+                                seen.getMetadata().getName()))
                         .withDeleteOptions(unchanged(seen).build())
                         .build());
     }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Finalizers;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
@@ -288,13 +289,7 @@ public final class FileSystemController implements AutoCloseable {
     private static ObjectMeta owned(FileSystem fileSystem, String name) {
         return metadata(fileSystem, name)
                 .edit()
-                .addNewOwnerReference()
-                .withApiVersion(fileSystem.getApiVersion())
-                .withKind(fileSystem.getKind())
-                .withName(fileSystem.getMetadata().getName())
-                .withUid(fileSystem.getMetadata().getUid())
-                .withController(true)
-                .endOwnerReference()
+                .addToOwnerReferences(ObjectMetadata.controllerReference(fileSystem))
                 .build();
     }
 

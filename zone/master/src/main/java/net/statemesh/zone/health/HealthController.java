@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.health.HealthDocument;
@@ -41,10 +42,7 @@ public final class HealthController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthController.class);
     /** The object that zone-wide Events refer to. */
     private static final ConfigMap ZONE = new ConfigMapBuilder()
-            .withNewMetadata()
-            .withNamespace(SystemNames.NAMESPACE)
-            .withName(SystemNames.ZONE_CONFIG_MAP)
-            .endMetadata()
+            .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.ZONE_CONFIG_MAP))
             .build();
 
     private final ZoneCache cache;

@@ -3,12 +3,12 @@ package net.statemesh.zone.history;
 
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.history.HistorySpec;
@@ -52,10 +52,7 @@ final class Histories {
             return;
         }
         History first = new History();
-        first.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(subject.namespace())
-                .withName(subject.historyName())
-                .build());
+        first.setMetadata(ObjectMetadata.named(subject.namespace(), subject.historyName()));
         first.setSpec(Chronicle.written(HistorySpec.of(subject.kind(), subject.name()), happened, now));
         client.resource(first).create();
     }

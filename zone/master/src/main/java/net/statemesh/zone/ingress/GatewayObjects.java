@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import org.jspecify.annotations.Nullable;
@@ -151,9 +152,7 @@ final class GatewayObjects implements AutoCloseable {
         GenericKubernetesResource own = new GenericKubernetesResourceBuilder()
                 .withApiVersion(API)
                 .withKind(GatewayApi.CLASS)
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(name))
                 .addToAdditionalProperties("spec", Map.of("controllerName", GatewayApi.CONTROLLER))
                 .build();
         resource(own).create();

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 
 /**
@@ -50,10 +51,7 @@ final class Inventory {
         String lines =
                 String.join("\n", names.stream().map(ObjectName::toString).toList());
         return new ConfigMapBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(NAME)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, NAME))
                 .withData(Map.of(KEY, lines))
                 .build();
     }

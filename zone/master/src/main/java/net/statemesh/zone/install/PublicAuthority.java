@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.identity.CertificateAuthority;
@@ -102,10 +103,7 @@ public final class PublicAuthority {
 
     private static Secret secret(String name, Identity authority) {
         return new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, name))
                 .withType("kubernetes.io/tls")
                 .withData(Map.of(
                         CERTIFICATE, encoded(PemFiles.text(authority.chain())),

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.domain.CertificateSecrets;
@@ -262,10 +263,7 @@ public final class Roles {
 
     static RoleBindingBuilder roleBinding(String namespace, String role) {
         return new RoleBindingBuilder()
-                .withNewMetadata()
-                .withNamespace(namespace)
-                .withName(role)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(namespace, role))
                 .withNewRoleRef(RBAC, "Role", role);
     }
 
@@ -279,38 +277,28 @@ public final class Roles {
 
     static ClusterRoleBindingBuilder clusterBinding(String role) {
         return new ClusterRoleBindingBuilder()
-                .withNewMetadata()
-                .withName(role)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(role))
                 .withNewRoleRef(RBAC, "ClusterRole", role);
     }
 
     /** Builds a service account for pods, or for external components if the cluster signs no certificates. */
     static ServiceAccount account(String name) {
         return new ServiceAccountBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, name))
                 .withAutomountServiceAccountToken(false)
                 .build();
     }
 
     static ClusterRole clusterRole(String name, PolicyRule... rules) {
         return new ClusterRoleBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(name))
                 .withRules(rules)
                 .build();
     }
 
     static Role role(String namespace, String name, PolicyRule... rules) {
         return new RoleBuilder()
-                .withNewMetadata()
-                .withNamespace(namespace)
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(namespace, name))
                 .withRules(rules)
                 .build();
     }

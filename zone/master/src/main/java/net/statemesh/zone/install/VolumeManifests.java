@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.volume.VolumeNames;
@@ -65,9 +66,7 @@ public final class VolumeManifests {
      */
     private static HasMetadata driver() {
         return new CSIDriverBuilder()
-                .withNewMetadata()
-                .withName(VolumeNames.DRIVER)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(VolumeNames.DRIVER))
                 .withNewSpec()
                 .withAttachRequired(false)
                 .endSpec()
@@ -80,9 +79,7 @@ public final class VolumeManifests {
      */
     private static HasMetadata filesDriver() {
         return new CSIDriverBuilder()
-                .withNewMetadata()
-                .withName(FileSystemNames.DRIVER)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(FileSystemNames.DRIVER))
                 .withNewSpec()
                 .withAttachRequired(false)
                 .withPodInfoOnMount(true)
@@ -110,9 +107,7 @@ public final class VolumeManifests {
                 .noneMatch(each -> "true".equals(each.getAnnotations().get(VolumeNames.DEFAULT_CLASS)));
         List<HasMetadata> all = new ArrayList<>();
         all.add(new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(VolumeNames.KEY_NAMESPACE)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(VolumeNames.KEY_NAMESPACE))
                 .build());
         all.addAll(VolumeRoles.ofVolumeController());
         all.add(storageClass(free.apply("standard"), "3", "any")
@@ -128,9 +123,7 @@ public final class VolumeManifests {
 
     private static StorageClass storageClass(String name, String copies, String disks) {
         return new StorageClassBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(name))
                 .withProvisioner(VolumeNames.DRIVER)
                 .withAllowVolumeExpansion(true)
                 .withReclaimPolicy("Retain")

@@ -4,7 +4,6 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ProjectRole;
@@ -113,8 +113,7 @@ public final class ZoneManifests {
     /** Returns the objects that are created once and never reapplied: the masters' Lease and the default project. */
     static List<HasMetadata> seeds() {
         Project project = new Project();
-        project.setMetadata(
-                new ObjectMetaBuilder().withName(SystemNames.DEFAULT_PROJECT).build());
+        project.setMetadata(ObjectMetadata.named(SystemNames.DEFAULT_PROJECT));
         project.setSpec(ProjectSpec.ownedBy(null));
         return List.of(ZoneLease.free(), project);
     }
@@ -137,14 +136,10 @@ public final class ZoneManifests {
     /** Returns the namespaces, RBAC objects and settings. */
     static List<HasMetadata> objects(ZoneSettings settings) {
         Namespace ofCertificates = new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(CertificateSecrets.NAMESPACE)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(CertificateSecrets.NAMESPACE))
                 .build();
         Namespace ofUsers = new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(UserNames.NAMESPACE)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(UserNames.NAMESPACE))
                 .build();
         return Stream.of(List.of(ofCertificates, ofUsers), Roles.ofCertificates(), own(settings))
                 .<HasMetadata>flatMap(List::stream)

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.zone.plan.AccountVolume;
@@ -46,9 +47,7 @@ public final class ZonePods {
     /** Returns the PriorityClass that all these pods need. */
     public static PriorityClass priority() {
         return new PriorityClassBuilder()
-                .withNewMetadata()
-                .withName(PRIORITY)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(PRIORITY))
                 .withValue(PRIORITY_VALUE)
                 .withGlobalDefault(false)
                 .withDescription("Masters and routers of StateMesh")

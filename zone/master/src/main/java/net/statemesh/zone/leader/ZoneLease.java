@@ -12,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.plan.leader.LeaseRecord;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,7 @@ public final class ZoneLease {
     /** Returns the Lease without a holder, which the first master can acquire without waiting. */
     public static Lease free() {
         return new LeaseBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(NAME)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, NAME))
                 .build();
     }
 

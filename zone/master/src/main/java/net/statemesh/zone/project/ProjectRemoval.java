@@ -13,6 +13,7 @@ import java.util.Map;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
@@ -92,11 +93,7 @@ final class ProjectRemoval {
 
     /** Applying a namespace without labels removes those that this field manager set. */
     private static Namespace bare(String name) {
-        return new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .build();
+        return new NamespaceBuilder().withMetadata(ObjectMetadata.named(name)).build();
     }
 
     private <T extends HasMetadata> void remove(SharedIndexInformer<T> informer, String key) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Base64;
 import java.util.List;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 
 /** Registers the {@link MetricsServer} with the API server's aggregation layer. */
@@ -27,10 +28,7 @@ public final class MetricsRegistration {
     public static List<HasMetadata> manifests(byte[] authorityPem) {
         return List.of(
                 new ServiceBuilder()
-                        .withNewMetadata()
-                        .withNamespace(SystemNames.NAMESPACE)
-                        .withName(NAME)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, NAME))
                         .withNewSpec()
                         .withClusterIP("None")
                         .addNewPort()
@@ -40,9 +38,7 @@ public final class MetricsRegistration {
                         .endSpec()
                         .build(),
                 new APIServiceBuilder()
-                        .withNewMetadata()
-                        .withName(MetricsObjects.VERSION + "." + MetricsObjects.GROUP)
-                        .endMetadata()
+                        .withMetadata(ObjectMetadata.named(MetricsObjects.VERSION + "." + MetricsObjects.GROUP))
                         .withNewSpec()
                         .withGroup(MetricsObjects.GROUP)
                         .withVersion(MetricsObjects.VERSION)

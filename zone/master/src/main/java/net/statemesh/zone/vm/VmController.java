@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Absent;
@@ -139,13 +140,7 @@ public final class VmController implements AutoCloseable {
                 .withNamespace(owner.getNamespace())
                 .withName(owner.getName())
                 .addToLabels(VirtualMachine.LABEL, owner.getName())
-                .addNewOwnerReference()
-                .withApiVersion(machine.getApiVersion())
-                .withKind(machine.getKind())
-                .withName(owner.getName())
-                .withUid(owner.getUid())
-                .withController(true)
-                .endOwnerReference()
+                .addToOwnerReferences(ObjectMetadata.controllerReference(machine))
                 .build());
         client.resource(wanted).create();
     }
@@ -172,10 +167,8 @@ public final class VmController implements AutoCloseable {
     /** Without its label, the volume does not return to the claim of the next start. */
     private void purgeOnDeletion(PersistentVolumeClaim claim) {
         Volume volume = new Volume();
-        volume.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(claim.getMetadata().getNamespace())
-                .withName(claim.getSpec().getVolumeName())
-                .build());
+        volume.setMetadata(ObjectMetadata.named(
+                claim.getMetadata().getNamespace(), claim.getSpec().getVolumeName()));
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").putObject("labels").putNull(Labels.APPLICATION);
         patch.putObject("spec").put("purge", true);

@@ -2,10 +2,9 @@
 package net.statemesh.zone.plan.application;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.Map;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 
 /** Builds the metadata of objects that an application owns. */
@@ -30,12 +29,8 @@ final class ApplicationParts {
                         Labels.APPLICATION, name,
                         Labels.APPLICATION_ID, id,
                         Labels.MANAGED_BY, MANAGED_BY))
-                .addToOwnerReferences(new OwnerReferenceBuilder()
-                        .withApiVersion(ApiGroup.API_VERSION)
-                        .withKind("Application")
-                        .withName(name)
-                        .withUid(application.getMetadata().getUid())
-                        .withController(true)
+                .addToOwnerReferences(ObjectMetadata.controllerReference(application)
+                        .edit()
                         .withBlockOwnerDeletion(true)
                         .build());
     }

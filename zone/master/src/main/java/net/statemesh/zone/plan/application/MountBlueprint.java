@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
@@ -118,10 +119,8 @@ public final class MountBlueprint {
     /** All applications that mount the file system use this claim. Its request is nominal, and is not a quota. */
     public PersistentVolumeClaim claim(Mounts.Shared shared) {
         return new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace(application.getMetadata().getNamespace())
-                .withName(FileSystemNames.sharedClaim(shared.name()))
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(
+                        application.getMetadata().getNamespace(), FileSystemNames.sharedClaim(shared.name())))
                 .withNewSpec()
                 .withAccessModes("ReadWriteMany")
                 .withNewResources()

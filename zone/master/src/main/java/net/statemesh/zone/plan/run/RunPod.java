@@ -3,7 +3,6 @@ package net.statemesh.zone.plan.run;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -54,10 +54,7 @@ public sealed interface RunPod {
             if (spec.image() == null) {
                 return new Impossible("it names neither an image nor an application");
             }
-            ObjectMeta name = new ObjectMetaBuilder()
-                    .withNamespace(run.getMetadata().getNamespace())
-                    .withName("run")
-                    .build();
+            ObjectMeta name = ObjectMetadata.named(run.getMetadata().getNamespace(), "run");
             return of(
                     run,
                     name,
@@ -150,13 +147,7 @@ public sealed interface RunPod {
                 .addToLabels(Labels.PROJECT, own.getNamespace())
                 .addToLabels(Labels.PRIORITY, template.priority().label())
                 .addToLabels(Run.LABEL, own.getUid())
-                .addToOwnerReferences(new OwnerReferenceBuilder()
-                        .withApiVersion(ApiGroup.API_VERSION)
-                        .withKind(run.getKind())
-                        .withName(own.getName())
-                        .withUid(own.getUid())
-                        .withController(true)
-                        .build());
+                .addToOwnerReferences(ObjectMetadata.controllerReference(run));
         String application = run.getSpec().application();
         return (application == null ? metadata : metadata.addToLabels(Labels.APPLICATION, application)).build();
     }
