@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 
 /**
  * Classifies the annotations of an Ingress that were written for other ingress controllers or tools.
@@ -39,8 +40,7 @@ final class ForeignAnnotations {
     private final Map<String, String> annotations;
 
     ForeignAnnotations(Ingress ingress) {
-        annotations =
-                new TreeMap<>(Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.of()));
+        annotations = new TreeMap<>(ObjectMetadata.annotations(ingress));
         annotations.keySet().removeAll(List.of(Annotations.RULES, Annotations.BRANCHES));
         annotations.keySet().removeIf(OF_A_TOOL.asMatchPredicate());
     }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.ObjectMetadata;
 
 /** Decides which Ingresses the zone serves. */
 public final class IngressClasses {
@@ -36,8 +37,7 @@ public final class IngressClasses {
     }
 
     public static Optional<String> of(Ingress ingress) {
-        return Optional.ofNullable(ingress.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(CLASS_ANNOTATION))
+        return Optional.ofNullable(ObjectMetadata.annotations(ingress).get(CLASS_ANNOTATION))
                 .or(() -> Optional.ofNullable(ingress.getSpec()).map(IngressSpec::getIngressClassName))
                 .filter(name -> !name.isEmpty());
     }
@@ -55,8 +55,7 @@ public final class IngressClasses {
     /** Whether the zone's class is the only default. With a second default, an Ingress without a class is ambiguous. */
     public static boolean isOnlyDefault(Collection<IngressClass> classes) {
         return classes.stream()
-                .filter(each -> each.getMetadata().getAnnotations() != null
-                        && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_ANNOTATION)))
+                .filter(each -> "true".equals(ObjectMetadata.annotations(each).get(DEFAULT_ANNOTATION)))
                 .map(each -> each.getMetadata().getName())
                 .toList()
                 .equals(List.of(NAME));

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.Entrypoint;
@@ -61,8 +62,8 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
 
     /** Parses {@link Annotations#RULES}. Throws IllegalArgumentException if it is invalid. */
     public static Optional<RouteRules> rulesOf(Ingress ingress) {
-        Optional<String> text = Optional.ofNullable(ingress.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(Annotations.RULES));
+        Optional<String> text =
+                Optional.ofNullable(ObjectMetadata.annotations(ingress).get(Annotations.RULES));
         if (text.filter(json -> json.length() > RuleValidation.MAX_CHARS).isPresent()) {
             throw new IllegalArgumentException("it is longer than " + RuleValidation.MAX_CHARS + " characters");
         }
@@ -89,8 +90,7 @@ public record IngressRules(List<IngressPath> paths, List<String> leftOut) {
     }
 
     private static List<Branch> readBranches(HasMetadata object) {
-        return Optional.ofNullable(object.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(Annotations.BRANCHES))
+        return Optional.ofNullable(ObjectMetadata.annotations(object).get(Annotations.BRANCHES))
                 .map(Branch::read)
                 .orElse(List.of());
     }

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
@@ -207,7 +207,7 @@ record IngressRoutes(
                     .orElse(null);
             if (endpoint != null) {
                 alive.add(endpoint);
-                String application = labels(pod).get(Labels.APPLICATION);
+                String application = ObjectMetadata.labels(pod).get(Labels.APPLICATION);
                 ids.add(
                         application == null
                                 ? BackendIds.ofPod(endpoint.replica(), endpoint.port())
@@ -263,10 +263,12 @@ record IngressRoutes(
 
     /** Null unless the pod belongs to the canary release of an application. */
     private @Nullable Integer canaryPercent(Pod pod) {
-        String name = labels(pod).get(Labels.APPLICATION);
+        String name = ObjectMetadata.labels(pod).get(Labels.APPLICATION);
         Application application = name == null ? null : applications.apply(name);
         ApplicationStatus status = application == null ? null : application.getStatus();
-        return status != null && Objects.equals(status.revision(), labels(pod).get(Labels.REVISION))
+        return status != null
+                        && Objects.equals(
+                                status.revision(), ObjectMetadata.labels(pod).get(Labels.REVISION))
                 ? status.canaryPercent()
                 : null;
     }
@@ -274,8 +276,8 @@ record IngressRoutes(
     /** Returns the Service's live pods, except those with {@code hostNetwork}, whose address is the node's. */
     private List<Pod> chosenBy(Service service) {
         return IngressPath.selectorOf(service).stream()
-                .flatMap(selector ->
-                        pods.stream().filter(pod -> labels(pod).entrySet().containsAll(selector.entrySet())))
+                .flatMap(selector -> pods.stream()
+                        .filter(pod -> ObjectMetadata.labels(pod).entrySet().containsAll(selector.entrySet())))
                 .filter(pod -> Replicas.isAlive(pod)
                         && !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
@@ -288,9 +290,5 @@ record IngressRoutes(
                 .map(selector -> selector.get(Labels.APPLICATION))
                 .map(name -> Scaled.of(applications.apply(name)))
                 .orElse(null);
-    }
-
-    private static Map<String, String> labels(Pod pod) {
-        return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
     }
 }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.project.Project;
@@ -86,8 +87,7 @@ public final class ApplicationTriggers {
     }
 
     private void addOwner(HasMetadata part) {
-        Map<String, String> labels =
-                Objects.requireNonNullElse(part.getMetadata().getLabels(), Map.of());
+        Map<String, String> labels = ObjectMetadata.labels(part);
         String application = labels.get(Labels.APPLICATION);
         if (application != null) {
             queue.add(new ObjectKey(part.getMetadata().getNamespace(), application));

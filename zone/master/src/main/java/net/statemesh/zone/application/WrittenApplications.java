@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import static net.statemesh.api.ObjectMetadata.version;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +68,5 @@ final class WrittenApplications {
     void forget(ObjectKey key) {
         written.remove(key);
         holdsUdpPorts.remove(key);
-    }
-
-    /** The resource versions of one object are increasing numbers (KEP-5504). */
-    private static long version(Application application) {
-        return Long.parseLong(application.getMetadata().getResourceVersion());
     }
 }

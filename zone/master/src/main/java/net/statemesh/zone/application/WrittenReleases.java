@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import static net.statemesh.api.ObjectMetadata.version;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,7 @@ final class WrittenReleases {
             }
         }
         return newest.values().stream()
-                .filter(release -> isOwnedBy(release, uid))
+                .filter(release -> release.hasOwnerReferenceFor(uid))
                 .toList();
     }
 
@@ -72,14 +74,5 @@ final class WrittenReleases {
 
     private static String name(Release release) {
         return release.getMetadata().getName();
-    }
-
-    private static boolean isOwnedBy(Release release, String uid) {
-        return release.getMetadata().getOwnerReferences().stream().anyMatch(owner -> uid.equals(owner.getUid()));
-    }
-
-    /** The resource versions of one object are increasing numbers (KEP-5504). */
-    private static long version(Release release) {
-        return Long.parseLong(release.getMetadata().getResourceVersion());
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.cache;
 
+import static net.statemesh.api.ObjectMetadata.version;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -102,9 +104,5 @@ public final class Followed<T extends HasMetadata> {
 
     List<T> controlledBy(String namespace, String uid) {
         return ConsistentIndex.read(informer.getIndexer(), BY_CONTROLLER, namespace + "/" + uid);
-    }
-
-    private static long version(HasMetadata object) {
-        return Long.parseLong(object.getMetadata().getResourceVersion());
     }
 }

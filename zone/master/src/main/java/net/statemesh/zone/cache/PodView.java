@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 
 /**
  * Overlays the cached pods with the application controller's writes that the watch has not shown yet. Otherwise it
@@ -106,8 +107,7 @@ public final class PodView {
     }
 
     private static boolean isMarked(Pod pod) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(Annotations.DRAINING_SINCE);
+        return ObjectMetadata.annotations(pod).containsKey(Annotations.DRAINING_SINCE);
     }
 
     private Pod asEnding(Pod pod) {

@@ -25,6 +25,7 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Informers;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
@@ -303,8 +304,7 @@ public final class ZoneCache implements AutoCloseable {
      * a run.
      */
     public static String applicationKey(HasMetadata object) {
-        Map<String, String> labels = object.getMetadata().getLabels();
-        String application = labels == null ? null : labels.get(Labels.APPLICATION);
+        String application = ObjectMetadata.labels(object).get(Labels.APPLICATION);
         return application == null || (object instanceof Pod pod && Run.isPodOfOne(pod))
                 ? ""
                 : new ObjectKey(object.getMetadata().getNamespace(), application).toString();

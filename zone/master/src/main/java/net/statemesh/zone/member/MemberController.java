@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import java.time.Clock;
 import java.util.List;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
@@ -56,8 +57,7 @@ public final class MemberController implements AutoCloseable {
     }
 
     private static boolean isMember(Pod pod) {
-        return pod.getMetadata().getLabels() != null
-                && MemberObjects.COMPONENT.equals(pod.getMetadata().getLabels().get(Labels.MANAGED_BY));
+        return MemberObjects.COMPONENT.equals(ObjectMetadata.labels(pod).get(Labels.MANAGED_BY));
     }
 
     private void reconcile() {

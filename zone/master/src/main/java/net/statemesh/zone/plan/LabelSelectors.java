@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.machine.LabelMatcher;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,7 @@ public final class LabelSelectors {
     }
 
     public static boolean matches(@Nullable LabelSelector selector, HasMetadata object) {
-        return matches(
-                selector, Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.<String, String>of()));
+        return matches(selector, ObjectMetadata.labels(object));
     }
 
     /** Returns the canonical query form, for example {@code app=web,tier in (a,b)}. */

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
@@ -74,8 +74,7 @@ final class AccessPolicies {
         Map<String, NetworkPolicy> found = new HashMap<>();
         for (NetworkPolicy policy :
                 ConsistentIndex.read(cache.policies().getIndexer(), Cache.NAMESPACE_INDEX, project)) {
-            Map<String, String> labels =
-                    Objects.requireNonNullElse(policy.getMetadata().getLabels(), Map.of());
+            Map<String, String> labels = ObjectMetadata.labels(policy);
             if (labels.containsKey(Labels.APPLICATION_ID)) {
                 found.put(labels.getOrDefault(Labels.APPLICATION, ""), policy);
             }

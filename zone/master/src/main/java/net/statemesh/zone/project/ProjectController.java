@@ -7,10 +7,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import net.statemesh.api.Finalizers;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.Project;
@@ -120,9 +119,7 @@ public final class ProjectController implements AutoCloseable {
         if (namespace == null || project.equals(SystemNames.DEFAULT_PROJECT)) {
             return false;
         }
-        Map<String, String> labels =
-                Objects.requireNonNullElse(namespace.getMetadata().getLabels(), Map.of());
-        return !project.equals(labels.get(Labels.PROJECT));
+        return !project.equals(ObjectMetadata.labels(namespace).get(Labels.PROJECT));
     }
 
     /** Fails with a conflict if the project has changed. */

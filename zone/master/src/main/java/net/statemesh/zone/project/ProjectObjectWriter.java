@@ -9,12 +9,12 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import net.statemesh.api.FieldManagers;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
@@ -98,9 +98,9 @@ final class ProjectObjectWriter {
         if (present == null) {
             return false;
         }
-        Map<String, String> labels =
-                Objects.requireNonNullElse(present.getMetadata().getLabels(), Map.of());
-        return labels.entrySet().containsAll(wanted.getMetadata().getLabels().entrySet())
+        return ObjectMetadata.labels(present)
+                        .entrySet()
+                        .containsAll(wanted.getMetadata().getLabels().entrySet())
                 && Objects.equals(content.apply(present), content.apply(wanted));
     }
 }

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
-import java.util.Map;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
@@ -105,9 +104,8 @@ final class ProjectRemoval {
 
     /** The namespace {@code default} may hold pods that do not belong to the zone. */
     private static boolean isOf(String project, Pod pod) {
-        Map<String, String> labels = pod.getMetadata().getLabels();
         return !project.equals(SystemNames.DEFAULT_PROJECT)
-                || (labels != null && project.equals(labels.get(Labels.PROJECT)));
+                || project.equals(ObjectMetadata.labels(pod).get(Labels.PROJECT));
     }
 
     /** Pods of applications and runs are deleted with their owners. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.Gpus;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.NodeIsolation;
@@ -121,7 +122,7 @@ public record NodeFacts(
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
-        Map<String, String> labels = Map.copyOf(orEmpty(node.getMetadata().getLabels()));
+        Map<String, String> labels = Map.copyOf(ObjectMetadata.labels(node));
         return new NodeFacts(
                 node.getMetadata().getName(),
                 labels,
@@ -134,7 +135,7 @@ public record NodeFacts(
                 images(status),
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
-                Discount.of(Prices.offeredBy(orEmpty(node.getMetadata().getAnnotations())), cap),
+                Discount.of(Prices.offeredBy(ObjectMetadata.annotations(node)), cap),
                 hasUserNamespaces(status));
     }
 
@@ -174,9 +175,5 @@ public record NodeFacts(
                 .map(ContainerImage::getNames)
                 .flatMap(List::stream)
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    private static Map<String, String> orEmpty(@Nullable Map<String, String> map) {
-        return map == null ? Map.of() : map;
     }
 }

@@ -4,6 +4,7 @@ package net.statemesh.zone.scheduler;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
+import net.statemesh.api.ObjectMetadata;
 
 /**
  * A pod that reserves capacity on a node.
@@ -44,7 +45,7 @@ public record PlacedPod(
                 PodRequest.priority(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 required(PlacementRules.of(pod).apart()),
-                PodRequest.labels(pod));
+                ObjectMetadata.labels(pod));
     }
 
     static PlacedPod of(PodRequest pod, String node) {

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ final class PlacementRules {
                 .isPresent();
         Optional<Selection> selection = selection(
                         constraint.getLabelSelector(), constraint.getMatchLabelKeys(), List.of())
-                .filter(found -> found.has(PodRequest.application(pod), PodRequest.labels(pod)));
+                .filter(found -> found.has(PodRequest.application(pod), ObjectMetadata.labels(pod)));
         if (domain.isPresent()
                 && (own || selection.isPresent())
                 && Objects.requireNonNullElse(constraint.getMinDomains(), 1) == 1) {
@@ -141,7 +142,7 @@ final class PlacementRules {
 
     private List<LabelSelectorRequirement> compared(List<String> keys, String operator) {
         return keys.stream()
-                .flatMap(key -> Stream.ofNullable(PodRequest.labels(pod).get(key))
+                .flatMap(key -> Stream.ofNullable(ObjectMetadata.labels(pod).get(key))
                         .map(value -> new LabelSelectorRequirement(key, operator, List.of(value))))
                 .toList();
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.Priority;
@@ -106,10 +107,10 @@ public record PodRequest(
                 rules.near(),
                 rules.apart(),
                 gang(pod),
-                Stream.ofNullable(annotations(pod).get(VolumeNames.COPIES_ON))
+                Stream.ofNullable(ObjectMetadata.annotations(pod).get(VolumeNames.COPIES_ON))
                         .flatMap(nodes -> Stream.of(nodes.split(",")))
                         .toList(),
-                labels(pod));
+                ObjectMetadata.labels(pod));
     }
 
     static Resources reserved(Pod pod) {
@@ -118,7 +119,7 @@ public record PodRequest(
 
     /** Returns the key shared by all pods of one application or controller. */
     static String application(Pod pod) {
-        String application = labels(pod).get(Labels.APPLICATION);
+        String application = ObjectMetadata.labels(pod).get(Labels.APPLICATION);
         return pod.getMetadata().getNamespace() + "/"
                 + (application != null
                         ? application
@@ -129,29 +130,21 @@ public record PodRequest(
 
     /** Returns the priority from the pod's label or else its spec, capped at its project's highest priority. */
     public static int priority(Pod pod) {
-        int own = Priority.ofLabel(labels(pod).getOrDefault(Labels.PRIORITY, ""))
+        int own = Priority.ofLabel(ObjectMetadata.labels(pod).getOrDefault(Labels.PRIORITY, ""))
                 .map(Priority::value)
                 .orElseGet(() -> Objects.requireNonNullElse(pod.getSpec().getPriority(), 0));
-        return Priority.ofLabel(annotations(pod).getOrDefault(Annotations.HIGHEST_PRIORITY, ""))
+        return Priority.ofLabel(ObjectMetadata.annotations(pod).getOrDefault(Annotations.HIGHEST_PRIORITY, ""))
                 .map(highest -> Math.min(own, highest.value()))
                 .orElse(own);
     }
 
     private static @Nullable Gang gang(Pod pod) {
-        long size = WholeNumber.of(annotations(pod).get(Annotations.GANG_SIZE));
-        long timeout = WholeNumber.of(annotations(pod).get(Annotations.GANG_TIMEOUT_SECONDS));
+        long size = WholeNumber.of(ObjectMetadata.annotations(pod).get(Annotations.GANG_SIZE));
+        long timeout = WholeNumber.of(ObjectMetadata.annotations(pod).get(Annotations.GANG_TIMEOUT_SECONDS));
         return size == 0
                 ? null
                 : new Gang(
                         Math.clamp(size, 1, ApplicationSpec.MAX_REPLICAS),
                         MILLIS_PER_SECOND * Math.clamp(timeout, 1, Placement.Gang.MAX_TIMEOUT_SECONDS));
-    }
-
-    static Map<String, String> labels(Pod pod) {
-        return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
-    }
-
-    private static Map<String, String> annotations(Pod pod) {
-        return Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
     }
 }

@@ -80,7 +80,7 @@ public final class ServiceController implements AutoCloseable {
         ServiceBlueprint.of(application, id).ifPresent(wanted -> {
             if (present == null) {
                 create(wanted);
-            } else if (isOwnedBy(present, application.getMetadata().getUid())) {
+            } else if (present.hasOwnerReferenceFor(application)) {
                 update(present, wanted);
             }
         });
@@ -123,9 +123,5 @@ public final class ServiceController implements AutoCloseable {
                 .map(port -> new ServicePort(
                         null, port.getName(), null, port.getPort(), port.getProtocol(), port.getTargetPort()))
                 .toList();
-    }
-
-    private static boolean isOwnedBy(Service service, String uid) {
-        return service.getMetadata().getOwnerReferences().stream().anyMatch(owner -> uid.equals(owner.getUid()));
     }
 }

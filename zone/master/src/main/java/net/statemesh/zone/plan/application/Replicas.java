@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.ReplicaState;
@@ -114,8 +114,7 @@ final class Replicas {
     }
 
     private static @Nullable String annotation(Pod pod, String key) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(key);
+        return ObjectMetadata.annotations(pod).get(key);
     }
 
     private static boolean allRunning(Pod pod) {
@@ -163,7 +162,6 @@ final class Replicas {
     }
 
     private static String label(Pod pod, String label) {
-        Map<String, String> labels = pod.getMetadata().getLabels();
-        return labels == null ? "" : labels.getOrDefault(label, "");
+        return ObjectMetadata.labels(pod).getOrDefault(label, "");
     }
 }

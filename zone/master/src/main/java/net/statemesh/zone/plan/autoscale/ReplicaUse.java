@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.StatusConditions;
 
@@ -43,11 +43,10 @@ public final class ReplicaUse {
     }
 
     private static boolean serves(Pod pod, Instant now) {
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
+
         return StatusConditions.isReady(pod)
                 && pod.getMetadata().getDeletionTimestamp() == null
-                && !annotations.containsKey(Annotations.DRAINING_SINCE)
+                && !ObjectMetadata.annotations(pod).containsKey(Annotations.DRAINING_SINCE)
                 && StatusConditions.of(pod, StatusConditions.READY)
                         .map(PodCondition::getLastTransitionTime)
                         .map(since -> !Instant.parse(since).plus(WARM_UP).isAfter(now))

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ingress.Branch;
 import net.statemesh.api.ingress.IngressRules;
 import net.statemesh.api.route.Refused;
@@ -131,8 +132,7 @@ public record ClosedPaths(String kind, String route) {
      * removed again.
      */
     private static Optional<List<Branch>> branches(HasMetadata carrier) {
-        String text = Optional.ofNullable(carrier.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(Annotations.BRANCHES))
+        String text = Optional.ofNullable(ObjectMetadata.annotations(carrier).get(Annotations.BRANCHES))
                 .orElse("[]");
         try {
             return Optional.of(Arrays.asList(RulesJson.read(text, Branch[].class)))

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.history.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +86,8 @@ public final class Happening {
     }
 
     private static String actor(Event event) {
-        if (event.getMetadata().getAnnotations() != null
-                && event.getMetadata().getAnnotations().containsKey(Annotations.ACTOR)) {
-            return event.getMetadata().getAnnotations().get(Annotations.ACTOR);
+        if (ObjectMetadata.annotations(event).containsKey(Annotations.ACTOR)) {
+            return ObjectMetadata.annotations(event).get(Annotations.ACTOR);
         }
         String component = event.getSource() == null ? null : event.getSource().getComponent();
         return component == null ? Objects.requireNonNullElse(event.getReportingComponent(), "") : component;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.project.ProjectSpec;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,7 @@ public final class ProjectBandwidth {
         if (most == null) {
             return pod;
         }
-        Map<String, String> annotations =
-                new LinkedHashMap<>(Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of()));
+        Map<String, String> annotations = new LinkedHashMap<>(ObjectMetadata.annotations(pod));
         ANNOTATIONS.forEach(
                 name -> annotations.merge(name, most.toString(), (own, quota) -> isAbove(own, most) ? quota : own));
         return pod.edit()

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import net.statemesh.api.ObjectMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** Null-safe accessors for object metadata. */
@@ -24,11 +24,11 @@ public final class Metadata {
     }
 
     public static Map<String, String> labels(HasMetadata object) {
-        return Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+        return ObjectMetadata.labels(object);
     }
 
     public static Map<String, String> annotations(HasMetadata object) {
-        return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+        return ObjectMetadata.annotations(object);
     }
 
     /** Returns a numeric annotation, or -1 if it is absent or invalid. */
