@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import net.statemesh.api.ApiWord;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.zone.cache.ZoneCache;
@@ -64,8 +64,7 @@ final class MasterMetrics implements MeterBinder {
     }
 
     private static Phase phase(Application application) {
-        ApplicationStatus status = application.getStatus();
-        return status == null || status.phase() == null ? Phase.PENDING : status.phase();
+        return Objects.requireNonNullElse(application.state().phase(), Phase.PENDING);
     }
 
     private static long nodes(ZoneCache cache, NodeLife life) {

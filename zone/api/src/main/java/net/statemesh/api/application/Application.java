@@ -48,7 +48,7 @@ public class Application extends CustomResource<ApplicationSpec, ApplicationStat
         if (getSpec().stopped() || autoscaling == null) {
             return getSpec().stopped() ? 0 : getSpec().replicas();
         }
-        Autoscaled decided = getStatus() == null ? null : getStatus().autoscaled();
+        Autoscaled decided = state().autoscaled();
         if (decided == null) {
             return autoscaling.bounded(Math.max(1, getSpec().replicas()));
         }
@@ -56,9 +56,14 @@ public class Application extends CustomResource<ApplicationSpec, ApplicationStat
         return autoscaling.bounded(Math.max(changedSince ? 1 : 0, decided.replicas()));
     }
 
+    /** Returns the status, or an empty one until the master writes it. */
+    public ApplicationStatus state() {
+        return Absent.or(getStatus(), ApplicationStatus.NONE);
+    }
+
     /** Returns the desired replicas without those that the project's spend limit holds back. */
     public int admittedReplicas() {
-        Integer admitted = getStatus() == null ? null : getStatus().admittedReplicas();
+        Integer admitted = state().admittedReplicas();
         return admitted == null ? wantedReplicas() : Math.min(admitted, wantedReplicas());
     }
 

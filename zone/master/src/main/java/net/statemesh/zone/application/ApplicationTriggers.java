@@ -60,7 +60,7 @@ public final class ApplicationTriggers {
         if (before != null
                 && !(entrypoints(before).equals(entrypoints(after))
                         && hosts(before).equals(hosts(after))
-                        && udpPorts(before).equals(udpPorts(after)))) {
+                        && before.state().udpPorts().equals(after.state().udpPorts()))) {
             addWaiting(after);
             Stream.concat(hosts(before).stream(), hosts(after).stream())
                     .flatMap(host -> cache.applicationIndex().claiming(host).stream())
@@ -70,12 +70,6 @@ public final class ApplicationTriggers {
 
     private static List<Entrypoint> entrypoints(Application application) {
         return application.getSpec() == null ? List.of() : application.getSpec().entrypoints();
-    }
-
-    private static Map<String, Integer> udpPorts(Application application) {
-        return application.getStatus() == null
-                ? Map.of()
-                : application.getStatus().udpPorts();
     }
 
     private static Set<String> hosts(Application application) {

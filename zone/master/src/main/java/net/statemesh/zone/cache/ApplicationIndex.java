@@ -12,7 +12,6 @@ import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 
 /** Finds applications without reading all of them, so that a reconciliation costs the same in a zone of any size. */
@@ -31,11 +30,11 @@ public final class ApplicationIndex {
                 BY_HOST,
                 ApplicationIndex::hosts,
                 BY_ID,
-                application -> Stream.ofNullable(status(application).id()).toList(),
+                application -> Stream.ofNullable(application.state().id()).toList(),
                 BY_OBSTACLE,
                 ApplicationIndex::obstacles,
                 BY_PORT_USE,
-                application -> status(application).udpPorts().isEmpty() ? List.of() : List.of(HOLDS_UDP_PORTS)));
+                application -> application.state().udpPorts().isEmpty() ? List.of() : List.of(HOLDS_UDP_PORTS)));
     }
 
     /** The hosts that an application holds or requests. */
@@ -44,7 +43,7 @@ public final class ApplicationIndex {
                 .flatMap(spec -> spec.entrypoints().stream())
                 .map(Entrypoint::host)
                 .filter(Objects::nonNull);
-        return Stream.concat(status(application).hosts().stream(), requested)
+        return Stream.concat(application.state().hosts().stream(), requested)
                 .distinct()
                 .toList();
     }
@@ -93,7 +92,7 @@ public final class ApplicationIndex {
     private static List<String> obstacles(Application application) {
         boolean isHeld = application.getSpec() != null && application.admittedReplicas() < application.wantedReplicas();
         Stream<String> reasons = Stream.of(ConditionTypes.ACCEPTED, ConditionTypes.SERVING)
-                .flatMap(type -> status(application).condition(type).stream())
+                .flatMap(type -> application.state().condition(type).stream())
                 .filter(condition -> !condition.holds())
                 .map(Condition::reason);
         return Stream.concat(reasons, isHeld ? Stream.of(Reason.QUOTA_EXCEEDED) : Stream.empty())
@@ -102,9 +101,5 @@ public final class ApplicationIndex {
                         ? reason + "/" + application.getMetadata().getNamespace()
                         : reason)
                 .toList();
-    }
-
-    private static ApplicationStatus status(Application application) {
-        return Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE);
     }
 }

@@ -134,8 +134,7 @@ record DomainVerifier(
     private static Optional<String> obstacle(String name, @Nullable Application application) {
         if (application == null
                 || application.getSpec() == null
-                || application.getStatus() == null
-                || application.getStatus().id() == null) {
+                || application.state().id() == null) {
             return Optional.of("The project has no application '" + name + "'.");
         }
         return application.getSpec().entrypoints().stream()

@@ -118,16 +118,10 @@ public final class GatewayController implements AutoCloseable {
     private void applicationChanged(@Nullable Application before, Application after) {
         addRoutesClosedIn(after);
         if (before == null
-                || !hosts(before).equals(hosts(after))
+                || !before.state().hosts().equals(after.state().hosts())
                 || !ClosedPaths.in(before).equals(ClosedPaths.in(after))) {
             addRoutesIn(after.getMetadata().getNamespace());
         }
-    }
-
-    private static List<String> hosts(Application application) {
-        return application.getStatus() == null
-                ? List.of()
-                : application.getStatus().hosts();
     }
 
     private void addRouteOf(Ingress ingress) {

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.ingress.IngressClasses;
@@ -130,7 +129,7 @@ public final class IngressController implements AutoCloseable {
                                 .flatMap(spec -> spec.entrypoints().stream())
                                 .map(Entrypoint::host)
                                 .filter(Objects::nonNull),
-                        Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE).hosts().stream())
+                        application.state().hosts().stream())
                 .collect(Collectors.toSet());
     }
 

@@ -45,9 +45,8 @@ final class AccessPolicies {
         for (Application application : cache.applicationIndex().ofProject(project)) {
             if (application.getMetadata().getDeletionTimestamp() == null
                     && application.getSpec() != null
-                    && application.getStatus() != null
-                    && application.getStatus().id() != null) {
-                AccessBlueprint.of(application, application.getStatus().id()).ifPresent(wanted -> {
+                    && application.state().id() != null) {
+                AccessBlueprint.of(application, application.state().id()).ifPresent(wanted -> {
                     String name = application.getMetadata().getName();
                     NetworkPolicy stands = present.remove(name);
                     // The ingress rule stays until the project's policy covers the application again.

@@ -53,9 +53,7 @@ public final class ProjectTriggers {
                                 application.getSpec().access(),
                                 application.getSpec().egress(),
                                 application.getMetadata().getDeletionTimestamp(),
-                                application.getStatus() == null
-                                        ? null
-                                        : application.getStatus().id())
+                                application.state().id())
                         .filter(Objects::nonNull)
                         .map(Object.class::cast)
                         .toList();

@@ -15,7 +15,6 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.application.ServiceBlueprint;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,16 +59,13 @@ public final class ServiceController implements AutoCloseable {
     }
 
     private static boolean isSame(Application before, Application after) {
-        return Objects.equals(id(before), id(after)) && Objects.equals(before.getSpec(), after.getSpec());
-    }
-
-    private static @Nullable String id(Application application) {
-        return application.getStatus() == null ? null : application.getStatus().id();
+        return Objects.equals(before.state().id(), after.state().id())
+                && Objects.equals(before.getSpec(), after.getSpec());
     }
 
     private void reconcile(ObjectKey key) {
         Application application = cache.applications().getIndexer().getByKey(key.toString());
-        String id = application == null ? null : id(application);
+        String id = application == null ? null : application.state().id();
         if (application == null
                 || id == null
                 || application.getSpec() == null

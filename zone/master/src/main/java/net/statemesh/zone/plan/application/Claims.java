@@ -147,17 +147,15 @@ public final class Claims implements HostOwners {
     }
 
     private static boolean isAccepted(Application application) {
-        return application.getStatus() != null
-                && application
-                        .getStatus()
-                        .condition(ConditionTypes.ACCEPTED)
-                        .filter(Condition::holds)
-                        .isPresent();
+        return application
+                .state()
+                .condition(ConditionTypes.ACCEPTED)
+                .filter(Condition::holds)
+                .isPresent();
     }
 
     private static boolean holds(Application application, String host) {
-        return application.getStatus() != null
-                && application.getStatus().hosts().contains(host);
+        return application.state().hosts().contains(host);
     }
 
     private static boolean wants(Application application, String host) {

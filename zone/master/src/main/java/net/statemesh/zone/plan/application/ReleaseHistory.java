@@ -80,9 +80,7 @@ final class ReleaseHistory {
 
     /** Returns the release of the application's spec, or empty if it is not stored yet. */
     Optional<Release> current(Application application) {
-        return of(
-                application.getSpec(),
-                application.getStatus() == null ? null : application.getStatus().release());
+        return of(application.getSpec(), application.state().release());
     }
 
     /**

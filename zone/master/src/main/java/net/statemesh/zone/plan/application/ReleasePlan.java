@@ -41,7 +41,7 @@ record ReleasePlan(
      */
     static ReleasePlan of(
             Observation seen, List<Replica> replicas, String revision, ReleaseCommand command, boolean isCanary) {
-        ApplicationStatus before = Objects.requireNonNullElse(seen.application().getStatus(), ApplicationStatus.NONE);
+        ApplicationStatus before = seen.application().state();
         if (!seen.violations().isEmpty()) {
             return new ReleasePlan(List.of(), before.release(), false, null);
         }

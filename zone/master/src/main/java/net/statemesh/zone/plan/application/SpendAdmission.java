@@ -3,7 +3,6 @@ package net.statemesh.zone.plan.application;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.StatusConditions;
@@ -31,7 +30,7 @@ public record SpendAdmission(SpendBudget budget, Supplier<List<Application>> app
 
     /** An application from before the limit keeps all its replicas. */
     private static int held(Application application) {
-        ApplicationStatus status = Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE);
+        ApplicationStatus status = application.state();
         boolean isNew = status.admittedReplicas() == null && status.release() == null && status.replicas() == 0;
         return isNew ? 0 : application.admittedReplicas();
     }

@@ -62,7 +62,7 @@ final class StatusSummary {
         this.heldBy = heldBy;
         this.seen = seen;
         this.spec = seen.application().getSpec();
-        this.before = Objects.requireNonNullElse(seen.application().getStatus(), ApplicationStatus.NONE);
+        this.before = seen.application().state();
         this.replicas = replicas;
         this.release = release;
         this.revision = revision;

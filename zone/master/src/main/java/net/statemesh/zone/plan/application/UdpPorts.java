@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
-import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.validation.Violation;
 
@@ -70,7 +69,6 @@ public final class UdpPorts {
     }
 
     static Map<String, Integer> held(Application application) {
-        return Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE)
-                .udpPorts();
+        return application.state().udpPorts();
     }
 }

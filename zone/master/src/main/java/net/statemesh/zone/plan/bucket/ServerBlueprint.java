@@ -11,7 +11,6 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
@@ -116,13 +115,13 @@ public final class ServerBlueprint {
 
     /** Whether the Application's status grants the hosts of a bucket. */
     public static boolean routes(Application application, String host, Bucket bucket) {
-        return statusOf(application).hosts().containsAll(List.of(host, bucket.name() + "." + host));
+        return application.state().hosts().containsAll(List.of(host, bucket.name() + "." + host));
     }
 
     /** Returns why the server has no ready replica, or why its spec was rejected. */
     public static Obstacle obstacleOf(Application application) {
         return Stream.of(ConditionTypes.ACCEPTED, ConditionTypes.SERVING)
-                .flatMap(type -> statusOf(application).condition(type).stream())
+                .flatMap(type -> application.state().condition(type).stream())
                 .filter(condition -> !condition.holds() && !isStarting(condition))
                 .findFirst()
                 .map(condition -> new Obstacle(
@@ -134,9 +133,5 @@ public final class ServerBlueprint {
     private static boolean isStarting(Condition condition) {
         return List.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED, Reason.WAITING_FOR_READINESS)
                 .contains(condition.reason());
-    }
-
-    private static ApplicationStatus statusOf(Application application) {
-        return Absent.or(application.getStatus(), ApplicationStatus.NONE);
     }
 }

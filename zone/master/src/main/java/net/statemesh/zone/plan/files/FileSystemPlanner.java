@@ -159,7 +159,7 @@ public record FileSystemPlanner(
             return new FileSystemStep.Apply(wanted);
         }
         ApplicationSpec present = application.getSpec();
-        ApplicationStatus observed = Absent.or(application.getStatus(), ApplicationStatus.NONE);
+        ApplicationStatus observed = application.state();
         boolean isObserved =
                 observed.observedGeneration().equals(application.getMetadata().getGeneration());
         boolean serves = isObserved && observed.phase() == Phase.SERVING;

@@ -85,7 +85,7 @@ public record HostClaims(
     }
 
     private Optional<Strength> strength(Application application, String host) {
-        ApplicationStatus status = Objects.requireNonNullElse(application.getStatus(), ApplicationStatus.NONE);
+        ApplicationStatus status = application.state();
         if (status.hosts().contains(host)) {
             return Optional.of(Strength.APPLICATION_HOLDS);
         }
@@ -111,8 +111,7 @@ public record HostClaims(
 
     private boolean isGeneratedName(Application application, String host) {
         String name = application.getMetadata().getName();
-        String id =
-                application.getStatus() == null ? null : application.getStatus().id();
+        String id = application.state().id();
         return id != null && host.startsWith(name) && host.equals(name + "-" + id + "." + Hostnames.suffix(zone));
     }
 

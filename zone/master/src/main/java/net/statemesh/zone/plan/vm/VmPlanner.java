@@ -202,7 +202,7 @@ public record VmPlanner(
     private ApplicationStatus observed() {
         return application == null || !application.hasOwnerReferenceFor(machine)
                 ? ApplicationStatus.NONE
-                : Absent.or(application.getStatus(), ApplicationStatus.NONE);
+                : application.state();
     }
 
     private VmStep.Report report(VmStatus.Phase phase, @Nullable String reason, @Nullable String message) {
