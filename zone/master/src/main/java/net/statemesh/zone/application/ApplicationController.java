@@ -39,6 +39,7 @@ import net.statemesh.zone.cache.PodView;
 import net.statemesh.zone.cache.ReplicaOwners;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.ingress.IngressHosts;
 import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.application.Allowance;
@@ -391,10 +392,6 @@ public final class ApplicationController implements AutoCloseable {
 
     /** Fails with a conflict if the application has changed. */
     private void writeStatus(Application application, ApplicationStatus status) {
-        Application changed = new Application();
-        changed.setMetadata(application.getMetadata());
-        changed.setSpec(application.getSpec());
-        changed.setStatus(status);
-        written.wrote(client.resource(changed).updateStatus());
+        written.wrote(ExactStatus.write(client, Application::new, application, status));
     }
 }

@@ -12,6 +12,7 @@ import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.plan.application.ReleaseAction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,11 +67,7 @@ public final class ReleaseActions {
     }
 
     private void report(Release release, ReleaseStatus status) {
-        Release changed = new Release();
-        changed.setMetadata(release.getMetadata());
-        changed.setSpec(release.getSpec());
-        changed.setStatus(withLogLines(release, status));
-        written.wrote(client.resource(changed).updateStatus());
+        written.wrote(ExactStatus.write(client, Release::new, release, withLogLines(release, status)));
     }
 
     /**

@@ -33,6 +33,7 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.leader.NotLeadingException;
 import net.statemesh.zone.plan.Conditions;
 import net.statemesh.zone.plan.autoscale.Reading;
@@ -219,17 +220,13 @@ public final class AutoscaleController implements AutoCloseable {
     /** Fails with a conflict if the application has changed. */
     private void write(Application application, Scaler.Decision decision) {
         Autoscaled before = application.getStatus().autoscaled();
-        Application changed = new Application();
-        changed.setMetadata(application.getMetadata());
-        changed.setSpec(application.getSpec());
-        changed.setStatus(application
-                .getStatus()
-                .withAutoscaled(new Autoscaled(
-                        decision.replicas(),
-                        application.getMetadata().getGeneration(),
-                        decision.why(),
-                        Conditions.timestamp(clock.instant()))));
-        client.resource(changed).updateStatus();
+        Autoscaled decided = new Autoscaled(
+                decision.replicas(),
+                application.getMetadata().getGeneration(),
+                decision.why(),
+                Conditions.timestamp(clock.instant()));
+        ExactStatus.write(
+                client, Application::new, application, application.getStatus().withAutoscaled(decided));
         events.record(
                 application,
                 EventRecorder.NORMAL,

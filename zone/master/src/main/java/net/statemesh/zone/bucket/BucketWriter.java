@@ -10,6 +10,7 @@ import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactFinalizers;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.plan.bucket.BucketAddress;
 import net.statemesh.zone.plan.bucket.BucketStatuses;
 import net.statemesh.zone.plan.bucket.Credentials;
@@ -82,10 +83,6 @@ record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds h
     }
 
     private Bucket write(Bucket bucket, BucketStatus status) {
-        Bucket changed = new Bucket();
-        changed.setMetadata(bucket.getMetadata());
-        changed.setSpec(bucket.getSpec());
-        changed.setStatus(status);
-        return client.resource(changed).updateStatus();
+        return ExactStatus.write(client, Bucket::new, bucket, status);
     }
 }

@@ -25,6 +25,7 @@ import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.domain.DomainStatus;
 import net.statemesh.api.route.AddressRange;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.plan.certificate.DomainCheck;
 import net.statemesh.zone.plan.certificate.DomainClaim;
 import org.jspecify.annotations.Nullable;
@@ -297,11 +298,7 @@ record DomainVerifier(
 
     private void write(CustomDomain domain, DomainStatus status) {
         if (!status.equals(domain.getStatus())) {
-            CustomDomain changed = new CustomDomain();
-            changed.setMetadata(domain.getMetadata());
-            changed.setSpec(domain.getSpec());
-            changed.setStatus(status);
-            client.resource(changed).updateStatus();
+            ExactStatus.write(client, CustomDomain::new, domain, status);
         }
     }
 }

@@ -45,6 +45,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.cache.ZoneDependents;
 import net.statemesh.zone.exact.ExactFinalizers;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.install.ServicePermissions;
 import net.statemesh.zone.plan.files.FileSystemPlanner;
@@ -304,11 +305,7 @@ public final class FileSystemController implements AutoCloseable {
 
     private void report(FileSystem fileSystem, FileSystemStatus status) {
         if (!status.equals(fileSystem.getStatus())) {
-            FileSystem changed = new FileSystem();
-            changed.setMetadata(fileSystem.getMetadata());
-            changed.setSpec(fileSystem.getSpec());
-            changed.setStatus(status);
-            client.resource(changed).updateStatus();
+            ExactStatus.write(client, FileSystem::new, fileSystem, status);
         }
     }
 

@@ -31,6 +31,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.plan.run.RunPlacement;
 import net.statemesh.zone.plan.run.RunPlan;
@@ -194,11 +195,7 @@ public final class RunController implements AutoCloseable {
      * go to the run.
      */
     private void report(Run run, RunStatus status) {
-        Run changed = new Run();
-        changed.setMetadata(run.getMetadata());
-        changed.setSpec(run.getSpec());
-        changed.setStatus(status);
-        client.resource(changed).updateStatus();
+        ExactStatus.write(client, Run::new, run, status);
         if (status.phase().isOver() && status.reason() != null) {
             LOG.info("ended run={} reason={}", ObjectKey.of(run), status.reason());
             boolean failed = status.phase() == RunPhase.FAILED;

@@ -36,6 +36,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.exact.LiveObjects;
 import net.statemesh.zone.install.ServicePermissions;
 import net.statemesh.zone.plan.vm.StopCause;
@@ -201,11 +202,7 @@ public final class VmController implements AutoCloseable {
 
     private void report(VirtualMachine machine, VmStatus status) {
         if (!status.equals(machine.getStatus())) {
-            VirtualMachine changed = new VirtualMachine();
-            changed.setMetadata(machine.getMetadata());
-            changed.setSpec(machine.getSpec());
-            changed.setStatus(status);
-            client.resource(changed).updateStatus();
+            ExactStatus.write(client, VirtualMachine::new, machine, status);
         }
     }
 
