@@ -2,8 +2,7 @@
 package net.statemesh.api.domain;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import net.statemesh.api.SecretData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +26,6 @@ public final class CertificateSecrets {
 
     /** Returns the decoded value, or an empty string if it is missing. */
     public static String text(@Nullable Secret secret, String key) {
-        String base64 = secret == null || secret.getData() == null
-                ? null
-                : secret.getData().get(key);
-        return base64 == null ? "" : new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+        return SecretData.entry(secret, key);
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.SystemNames;
 import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.ServerDeclaration;
@@ -59,6 +60,6 @@ record ExternalSettings(URI endpoint, URI iamEndpoint, String region, Credential
 
     /** Entries often come from files, which have a line break and sometimes a byte order mark. */
     private static String entry(Secret secret, String key) {
-        return Secrets.entry(secret, key).replace("\uFEFF", "").strip();
+        return SecretData.entry(secret, key).replace("\uFEFF", "").strip();
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
@@ -51,8 +52,8 @@ final class KeySecrets {
         return owned(bucket, key.name())
                 .filter(secret -> key.nonce().equals(nonceOf(secret)))
                 .map(secret -> new Credentials(
-                        Secrets.entry(secret, BucketSecret.ACCESS_KEY_ID),
-                        Secrets.entry(secret, BucketSecret.SECRET_ACCESS_KEY)));
+                        SecretData.entry(secret, BucketSecret.ACCESS_KEY_ID),
+                        SecretData.entry(secret, BucketSecret.SECRET_ACCESS_KEY)));
     }
 
     /** Returns the nonce of the credentials that are stored for a key. */
@@ -83,7 +84,7 @@ final class KeySecrets {
                         .inNamespace(bucket.getMetadata().getNamespace())
                         .withName(FileSystemNames.mountSecret(user.name()))
                         .get()))
-                .map(secret -> MountSecret.access(Secrets.entry(secret, FileSystemNames.ACCESS))
+                .map(secret -> MountSecret.access(SecretData.entry(secret, FileSystemNames.ACCESS))
                         .path("s3"))
                 .filter(s3 -> s3.path("accessKey").asText().equals(accessKeyId))
                 .findFirst();
@@ -126,7 +127,7 @@ final class KeySecrets {
                 .addToAnnotations(NONCE, key.nonce())
                 .addToOwnerReferences(ObjectMetadata.controllerReference(bucket))
                 .endMetadata()
-                .withData(Secrets.encode(address.secretEntries(credentials)))
+                .withData(SecretData.encode(address.secretEntries(credentials)))
                 .build();
         Secret before = present.get(name);
         if (before == null) {

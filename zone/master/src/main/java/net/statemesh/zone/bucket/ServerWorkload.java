@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.bucket.Bucket;
@@ -61,13 +62,13 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
                 .inNamespace(project)
                 .withName(ObjectServerNames.NAME)
                 .get();
-        if (present != null && RandomKeys.isSecret(Secrets.entry(present, ServerBlueprint.TOKEN_KEY))) {
-            return Secrets.entry(present, ServerBlueprint.TOKEN_KEY);
+        if (present != null && RandomKeys.isSecret(SecretData.entry(present, ServerBlueprint.TOKEN_KEY))) {
+            return SecretData.entry(present, ServerBlueprint.TOKEN_KEY);
         }
         String token = RandomKeys.secret();
         client.resource(new SecretBuilder()
                         .withMetadata(present == null ? metadata() : present.getMetadata())
-                        .withData(Secrets.encode(Map.of(ServerBlueprint.TOKEN_KEY, token)))
+                        .withData(SecretData.encode(Map.of(ServerBlueprint.TOKEN_KEY, token)))
                         .build())
                 .createOr(NonDeletingOperation::update);
         return token;

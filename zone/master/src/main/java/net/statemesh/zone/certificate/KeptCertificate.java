@@ -4,16 +4,15 @@ package net.statemesh.zone.certificate;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.identity.Identity;
 import net.statemesh.zone.plan.certificate.OrderSchedule;
@@ -107,8 +106,7 @@ final class KeptCertificate {
     /** An empty value removes its key. Fails with a conflict if the Secret has changed since it was read. */
     void write(Map<String, ?> changes) {
         Map<String, String> data = new TreeMap<>(secret == null ? Map.of() : secret.getData());
-        changes.forEach((key, value) -> data.put(
-                key, Base64.getEncoder().encodeToString(value.toString().getBytes(StandardCharsets.UTF_8))));
+        data.putAll(SecretData.encode(changes));
         data.values().removeIf(String::isEmpty);
         SecretBuilder next = secret == null
                 ? new SecretBuilder().withMetadata(ObjectMetadata.named(CertificateSecrets.NAMESPACE, domain))

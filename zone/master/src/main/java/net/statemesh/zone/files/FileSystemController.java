@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -14,7 +12,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +22,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Finalizers;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -223,8 +221,8 @@ public final class FileSystemController implements AutoCloseable {
     private void restore(FileSystem fileSystem, @Nullable Secret keys, String passphrase) {
         String name = FileSystemNames.keysSecret(fileSystem.getMetadata().getName());
         Secret base = keys == null ? secret(metadata(fileSystem, name), Map.of()) : keys;
-        String encoded = Base64.getEncoder().encodeToString(passphrase.getBytes(UTF_8));
-        write(base.edit().addToData(FileSystemNames.PASSPHRASE, encoded).build(), keys);
+        Map<String, String> restored = SecretData.encode(Map.of(FileSystemNames.PASSPHRASE, passphrase));
+        write(base.edit().addToData(restored).build(), keys);
     }
 
     private ZoneBucket zoneBucket(ObjectKey key, String fileSystem) {
@@ -265,17 +263,15 @@ public final class FileSystemController implements AutoCloseable {
     }
 
     private static Map<String, String> entries(Secret secret) {
-        return Absent.map(secret.getData()).entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        entry -> new String(Base64.getDecoder().decode(entry.getValue()), UTF_8)));
+        return Absent.map(secret.getData()).keySet().stream()
+                .collect(Collectors.toMap(key -> key, key -> SecretData.entry(secret, key)));
     }
 
     private static Secret secret(ObjectMeta metadata, Map<String, String> entries) {
-        SecretBuilder secret = new SecretBuilder().withMetadata(metadata);
-        entries.forEach(
-                (key, value) -> secret.addToData(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
-        return secret.build();
+        return new SecretBuilder()
+                .withMetadata(metadata)
+                .addToData(SecretData.encode(entries))
+                .build();
     }
 
     /** Sets no owner, for the passphrase and the Bucket, which must outlive the resource. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.identity.CertificateAuthority;
@@ -105,14 +106,9 @@ public final class PublicAuthority {
         return new SecretBuilder()
                 .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, name))
                 .withType("kubernetes.io/tls")
-                .withData(Map.of(
-                        CERTIFICATE, encoded(PemFiles.text(authority.chain())),
-                        KEY, encoded(PemFiles.text(authority.key()))))
+                .withData(SecretData.encode(
+                        Map.of(CERTIFICATE, PemFiles.text(authority.chain()), KEY, PemFiles.text(authority.key()))))
                 .build();
-    }
-
-    private static String encoded(String pem) {
-        return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static String decoded(Secret secret, String key) {
