@@ -4,10 +4,10 @@ package net.statemesh.zone.install;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
-import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.access.UserNames;
@@ -20,6 +20,7 @@ public final class ConsoleManifests {
 
     /** The console can issue tokens only for users, and so cannot act as the administrator or as another component. */
     public static List<HasMetadata> roles() {
+        Subject[] console = {Roles.user(ConsoleNames.USER), Roles.serviceAccount(NAME)};
         return List.of(
                 Roles.clusterRole(
                         NAME,
@@ -33,10 +34,7 @@ public final class ConsoleManifests {
                         Roles.rule(ApiGroup.GROUP, "histories", "get", "list", "create", "patch", "delete"),
                         // The zone's public capacity.
                         Roles.rule("", List.of("nodes", "pods"), List.of("list"))),
-                Roles.clusterBinding(NAME)
-                        .addNewSubject(Roles.RBAC, "User", ConsoleNames.USER, null)
-                        .addNewSubject("", "ServiceAccount", NAME, SystemNames.NAMESPACE)
-                        .build(),
+                Roles.clusterBinding(NAME, console),
                 Roles.role(
                         UserNames.NAMESPACE,
                         NAME,
@@ -44,10 +42,7 @@ public final class ConsoleManifests {
                                 "", List.of("serviceaccounts", "secrets"), List.of("get", "list", "create", "delete")),
                         Roles.rule("", "serviceaccounts/token", "create"),
                         Roles.named(Roles.rule("", "configmaps", "get"), SignInSettings.NAME)),
-                Roles.roleBinding(UserNames.NAMESPACE, NAME)
-                        .addNewSubject(Roles.RBAC, "User", ConsoleNames.USER, null)
-                        .addNewSubject("", "ServiceAccount", NAME, SystemNames.NAMESPACE)
-                        .build());
+                Roles.roleBinding(UserNames.NAMESPACE, NAME, console));
     }
 
     /** The master binds this role only in projects. The console can act as their owners anyway. */

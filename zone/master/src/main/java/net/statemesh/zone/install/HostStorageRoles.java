@@ -2,7 +2,6 @@
 package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.util.List;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.volume.VolumeNames;
@@ -25,7 +24,7 @@ final class HostStorageRoles {
                         keys,
                         VolumeNames.SERVICES,
                         Roles.named(Roles.rule("", List.of("configmaps"), Roles.FOLLOW), VolumeNames.DIRECTORY)),
-                binding(keys, VolumeNames.SERVICES, "system:nodes"),
+                Roles.roleBinding(keys, VolumeNames.SERVICES, Roles.group("system:nodes")),
                 Roles.clusterRole(
                         NAME,
                         Roles.rule("", List.of("pods"), Roles.FOLLOW),
@@ -33,25 +32,17 @@ final class HostStorageRoles {
                         Roles.rule(
                                 CERTIFICATES, List.of(REQUESTS + "/approval", REQUESTS + "/status"), List.of("update")),
                         Roles.named(Roles.rule(CERTIFICATES, "signers", "approve", "sign"), VolumeNames.SIGNER)),
-                Roles.clusterBinding(NAME)
-                        .addNewSubject(Roles.RBAC, "Group", VolumeNames.CONTROLLER_GROUP, null)
-                        .build(),
+                Roles.clusterBinding(NAME, Roles.group(VolumeNames.CONTROLLER_GROUP)),
                 Roles.role(
                         keys,
                         NAME,
                         Roles.rule("", "configmaps", "get", "list", "watch", "create", "update"),
                         Roles.rule("coordination.k8s.io", "leases", "get", "create", "patch")),
-                binding(keys, NAME, VolumeNames.CONTROLLER_GROUP),
+                Roles.roleBinding(keys, NAME, Roles.group(VolumeNames.CONTROLLER_GROUP)),
                 Roles.role(
                         SystemNames.NAMESPACE,
                         NAME,
                         Roles.named(Roles.rule("", "configmaps", "get"), machinesConfigMap)),
-                binding(SystemNames.NAMESPACE, NAME, VolumeNames.CONTROLLER_GROUP));
-    }
-
-    private static RoleBinding binding(String namespace, String role, String group) {
-        return Roles.roleBinding(namespace, role)
-                .addNewSubject(Roles.RBAC, "Group", group, null)
-                .build();
+                Roles.roleBinding(SystemNames.NAMESPACE, NAME, Roles.group(VolumeNames.CONTROLLER_GROUP)));
     }
 }

@@ -25,9 +25,7 @@ public final class RegistryRoles {
                         Roles.rule("authentication.k8s.io", "tokenreviews", "create"),
                         Roles.rule("authorization.k8s.io", "subjectaccessreviews", "create"),
                         Roles.rule("", "pods", "get")),
-                Roles.clusterBinding(TOKEN_SERVICE)
-                        .addNewSubject(Roles.RBAC, "User", TOKEN_SERVICE_USER, null)
-                        .build(),
+                Roles.clusterBinding(TOKEN_SERVICE, Roles.user(TOKEN_SERVICE_USER)),
                 Roles.clusterRole(
                         IMAGE_PULLER, Roles.rule(ApiGroup.GROUP, ImageRepository.RESOURCE, ImageRepository.PULL)));
     }

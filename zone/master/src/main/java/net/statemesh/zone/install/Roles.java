@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ObjectMetadata;
@@ -45,8 +46,7 @@ public final class Roles {
 
     static final String COORDINATION = "coordination.k8s.io";
     static final String RBAC = "rbac.authorization.k8s.io";
-    static final String GROUP = "Group";
-    static final String ACCOUNT = "ServiceAccount";
+
     private static final List<String> LIST = List.of("list");
     static final List<String> FOLLOW = List.of("list", "watch");
 
@@ -177,10 +177,7 @@ public final class Roles {
     }
 
     private static RoleBinding routersBinding(String namespace) {
-        return roleBinding(namespace, INGRESS)
-                .addNewSubject(RBAC, GROUP, SystemNames.INGRESS_GROUP, null)
-                .addNewSubject("", ACCOUNT, INGRESS, SystemNames.NAMESPACE)
-                .build();
+        return roleBinding(namespace, INGRESS, group(SystemNames.INGRESS_GROUP), serviceAccount(INGRESS));
     }
 
     /**
@@ -249,36 +246,44 @@ public final class Roles {
     }
 
     static RoleBinding zoneReaderBinding() {
-        return roleBinding(SystemNames.NAMESPACE, ZONE_READER)
-                .addNewSubject(RBAC, GROUP, "system:authenticated", null)
-                .build();
+        return roleBinding(SystemNames.NAMESPACE, ZONE_READER, group("system:authenticated"));
     }
 
-    private static RoleBinding mastersBinding(String namespace, String role) {
-        return roleBinding(namespace, role)
-                .addNewSubject(RBAC, GROUP, SystemNames.MASTERS_GROUP, null)
-                .addNewSubject("", ACCOUNT, MASTER, SystemNames.NAMESPACE)
-                .build();
+    static RoleBinding mastersBinding(String namespace, String role) {
+        return roleBinding(namespace, role, group(SystemNames.MASTERS_GROUP), serviceAccount(MASTER));
     }
 
-    static RoleBindingBuilder roleBinding(String namespace, String role) {
+    static RoleBinding roleBinding(String namespace, String role, Subject... subjects) {
         return new RoleBindingBuilder()
                 .withMetadata(ObjectMetadata.named(namespace, role))
-                .withNewRoleRef(RBAC, "Role", role);
+                .withNewRoleRef(RBAC, "Role", role)
+                .withSubjects(subjects)
+                .build();
     }
 
     /** Binds the role to a certificate group and to the service account with the role's name. */
     static ClusterRoleBinding binding(String role, String group) {
-        return clusterBinding(role)
-                .addNewSubject(RBAC, GROUP, group, null)
-                .addNewSubject("", ACCOUNT, role, SystemNames.NAMESPACE)
+        return clusterBinding(role, group(group), serviceAccount(role));
+    }
+
+    static ClusterRoleBinding clusterBinding(String role, Subject... subjects) {
+        return new ClusterRoleBindingBuilder()
+                .withMetadata(ObjectMetadata.named(role))
+                .withNewRoleRef(RBAC, "ClusterRole", role)
+                .withSubjects(subjects)
                 .build();
     }
 
-    static ClusterRoleBindingBuilder clusterBinding(String role) {
-        return new ClusterRoleBindingBuilder()
-                .withMetadata(ObjectMetadata.named(role))
-                .withNewRoleRef(RBAC, "ClusterRole", role);
+    static Subject user(String name) {
+        return new Subject(RBAC, "User", name, null);
+    }
+
+    static Subject group(String name) {
+        return new Subject(RBAC, "Group", name, null);
+    }
+
+    static Subject serviceAccount(String name) {
+        return new Subject("", "ServiceAccount", name, SystemNames.NAMESPACE);
     }
 
     /** Builds a service account for pods, or for external components if the cluster signs no certificates. */

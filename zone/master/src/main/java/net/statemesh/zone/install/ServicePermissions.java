@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
-import net.statemesh.api.SystemNames;
 import net.statemesh.zone.exact.ServerSideApply;
 
 /**
@@ -32,13 +31,12 @@ public final class ServicePermissions {
      * Binds the role to the master. The API server can still deny the next request, until its cache has the binding.
      */
     public static void grant(KubernetesClient master, String project) {
-        RoleBinding binding = Roles.roleBinding(project, NAME)
+        RoleBinding binding = Roles.mastersBinding(project, NAME)
+                .edit()
                 .editMetadata()
                 .addToLabels(Labels.MANAGED_BY, "statemesh")
                 .endMetadata()
                 .withNewRoleRef(Roles.RBAC, "ClusterRole", NAME)
-                .addNewSubject(Roles.RBAC, "Group", SystemNames.MASTERS_GROUP, null)
-                .addNewSubject("", "ServiceAccount", Roles.MASTER, SystemNames.NAMESPACE)
                 .build();
         master.resource(binding).patch(ServerSideApply.as(NAME), binding);
     }

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
-import static net.statemesh.zone.install.Roles.ACCOUNT;
 import static net.statemesh.zone.install.Roles.COORDINATION;
 import static net.statemesh.zone.install.Roles.FOLLOW;
-import static net.statemesh.zone.install.Roles.GROUP;
-import static net.statemesh.zone.install.Roles.RBAC;
 import static net.statemesh.zone.install.Roles.account;
 import static net.statemesh.zone.install.Roles.binding;
 import static net.statemesh.zone.install.Roles.clusterBinding;
 import static net.statemesh.zone.install.Roles.clusterRole;
+import static net.statemesh.zone.install.Roles.group;
 import static net.statemesh.zone.install.Roles.named;
 import static net.statemesh.zone.install.Roles.role;
 import static net.statemesh.zone.install.Roles.roleBinding;
 import static net.statemesh.zone.install.Roles.rule;
+import static net.statemesh.zone.install.Roles.serviceAccount;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
-import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
@@ -57,10 +54,7 @@ final class VolumeRoles {
                         named(rule("", "secrets", "get"), BackupAccess.RESTORE_SECRET)),
                 binding(name, VolumeNames.CONTROLLER_GROUP),
                 role(name, name, rule("", "secrets", "get", "list", "watch", "create", "delete")),
-                roleBinding(name, name)
-                        .addNewSubject(RBAC, GROUP, VolumeNames.CONTROLLER_GROUP, null)
-                        .addNewSubject("", ACCOUNT, VolumeNames.CONTROLLER, SystemNames.NAMESPACE)
-                        .build());
+                roleBinding(name, name, group(VolumeNames.CONTROLLER_GROUP), serviceAccount(VolumeNames.CONTROLLER)));
     }
 
     /**
@@ -76,35 +70,23 @@ final class VolumeRoles {
         return List.of(
                 account(services),
                 clusterRole(services, rule(CERTIFICATES, requests, "create", "list", "watch")),
-                accountBinding(services, services),
+                clusterBinding(services, serviceAccount(services)),
                 role(keys, services, named(rule("", List.of("configmaps"), FOLLOW), VolumeNames.DIRECTORY)),
-                accountBinding(keys, services, services),
+                roleBinding(keys, services, serviceAccount(services)),
                 account(controller),
                 clusterRole(
                         membership,
                         rule(CERTIFICATES, requests, "get", "list", "watch"),
                         rule(CERTIFICATES, List.of(requests + "/approval", requests + "/status"), List.of("update")),
                         named(rule(CERTIFICATES, "signers", "approve", "sign"), VolumeNames.SIGNER)),
-                accountBinding(membership, controller),
+                clusterBinding(membership, serviceAccount(controller)),
                 role(
                         keys,
                         membership,
                         rule("", "configmaps", "list", "watch", "create", "update"),
                         rule(COORDINATION, "leases", "get", "create", "patch")),
-                accountBinding(keys, membership, controller),
+                roleBinding(keys, membership, serviceAccount(controller)),
                 role(SystemNames.NAMESPACE, membership, rule("", List.of("pods"), FOLLOW)),
-                accountBinding(SystemNames.NAMESPACE, membership, controller));
-    }
-
-    private static RoleBinding accountBinding(String namespace, String role, String account) {
-        return roleBinding(namespace, role)
-                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
-                .build();
-    }
-
-    private static ClusterRoleBinding accountBinding(String role, String account) {
-        return clusterBinding(role)
-                .addNewSubject("", ACCOUNT, account, SystemNames.NAMESPACE)
-                .build();
+                roleBinding(SystemNames.NAMESPACE, membership, serviceAccount(controller)));
     }
 }
