@@ -51,10 +51,14 @@ public final class Hostnames {
         if (name.length() <= maxLength) {
             return name;
         }
+        String end = "-" + HexFormat.of().formatHex(digest(name), 0, DIGEST_BYTES);
+        return name.substring(0, maxLength - end.length()).replaceAll("[-.]+$", "") + end;
+    }
+
+    /** Returns the SHA-256 digest from which a stable name is derived. */
+    public static byte[] digest(String text) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-            String end = "-" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-            return name.substring(0, maxLength - end.length()).replaceAll("[-.]+$", "") + end;
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.bucket;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -50,11 +47,6 @@ public final class ObjectServerNames {
     }
 
     private static String hostLabel(String project) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(project.getBytes(StandardCharsets.UTF_8));
-            return "s3-" + HexFormat.of().formatHex(digest, 0, 12);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return "s3-" + HexFormat.of().formatHex(Hostnames.digest(project), 0, 12);
     }
 }

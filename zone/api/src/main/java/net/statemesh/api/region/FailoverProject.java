@@ -2,9 +2,6 @@
 package net.statemesh.api.region;
 
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,15 +31,10 @@ public record FailoverProject(ZoneProject name, String uid) {
      */
     public String regionalLabel(String application, FailoverProject partner) {
         String owners = Stream.of(toString(), partner.toString()).sorted().collect(Collectors.joining(" "));
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest((application + " " + owners).getBytes(StandardCharsets.UTF_8));
-            String digits = new BigInteger(1, digest).toString(Character.MAX_RADIX);
-            int kept = Math.min(application.length(), Hostnames.MAX_LABEL_LENGTH - 1 - DIGEST_CHARS);
-            return application.substring(0, kept) + "-" + digits.substring(digits.length() - DIGEST_CHARS);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        byte[] digest = Hostnames.digest(application + " " + owners);
+        String digits = new BigInteger(1, digest).toString(Character.MAX_RADIX);
+        int kept = Math.min(application.length(), Hostnames.MAX_LABEL_LENGTH - 1 - DIGEST_CHARS);
+        return application.substring(0, kept) + "-" + digits.substring(digits.length() - DIGEST_CHARS);
     }
 
     @Override
