@@ -30,10 +30,7 @@ public final class MetadataRules {
     }
 
     public static void labelsAndAnnotations(JsonNode metadata, String at, List<Cause> causes) {
-        metadata.path("labels")
-                .properties()
-                .forEach(each -> Names.labelPair(
-                        at + ".labels", each.getKey(), each.getValue().asText(""), causes));
+        Names.labels(at + ".labels", metadata.path("labels"), causes);
         long bytes = 0;
         for (var each : metadata.path("annotations").properties()) {
             Names.qualifiedName(at + ".annotations", each.getKey().toLowerCase(java.util.Locale.ROOT))

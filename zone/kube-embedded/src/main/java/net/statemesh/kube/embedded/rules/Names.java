@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.rules;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -35,46 +36,36 @@ public final class Names {
     }
 
     public static Optional<Cause> label(String field, String value) {
-        if (value.length() > MAX_LABEL) {
-            return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
-        }
-        return LABEL.matcher(value).matches()
-                ? Optional.empty()
-                : Optional.of(Cause.invalidText(
-                        field,
-                        value,
-                        "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start"
-                                + " and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for"
-                                + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"));
+        return check(
+                field,
+                value,
+                MAX_LABEL,
+                LABEL,
+                "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start"
+                        + " and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for"
+                        + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')");
     }
 
     public static Optional<Cause> subdomain(String field, String value) {
-        if (value.length() > MAX_SUBDOMAIN) {
-            return Optional.of(Cause.invalidText(field, value, "must be no more than 253 characters"));
-        }
-        return SUBDOMAIN.matcher(value).matches()
-                ? Optional.empty()
-                : Optional.of(
-                        Cause.invalidText(
-                                field,
-                                value,
-                                "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and"
-                                        + " must start and end with an alphanumeric character (e.g. 'example.com', regex used for"
-                                        + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"));
+        return check(
+                field,
+                value,
+                MAX_SUBDOMAIN,
+                SUBDOMAIN,
+                "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and"
+                        + " must start and end with an alphanumeric character (e.g. 'example.com', regex used for"
+                        + " validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')");
     }
 
     public static Optional<Cause> label1035(String field, String value) {
-        if (value.length() > MAX_LABEL) {
-            return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
-        }
-        return LABEL_1035.matcher(value).matches()
-                ? Optional.empty()
-                : Optional.of(Cause.invalidText(
-                        field,
-                        value,
-                        "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic"
-                                + " character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex"
-                                + " used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"));
+        return check(
+                field,
+                value,
+                MAX_LABEL,
+                LABEL_1035,
+                "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic"
+                        + " character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex"
+                        + " used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')");
     }
 
     static Optional<Cause> pathSegment(String field, String value) {
@@ -84,23 +75,22 @@ public final class Names {
                 : Optional.empty();
     }
 
-    static void labelPair(String field, String key, String value, List<Cause> causes) {
-        qualifiedName(field, key).ifPresent(causes::add);
-        labelValue(field, value).ifPresent(causes::add);
+    static void labels(String field, JsonNode labels, List<Cause> causes) {
+        labels.forEachEntry((key, value) -> {
+            qualifiedName(field, key).ifPresent(causes::add);
+            labelValue(field, value.asText("")).ifPresent(causes::add);
+        });
     }
 
     public static Optional<Cause> labelValue(String field, String value) {
-        if (value.length() > MAX_LABEL) {
-            return Optional.of(Cause.invalidText(field, value, "must be no more than 63 characters"));
-        }
-        return LABEL_VALUE.matcher(value).matches()
-                ? Optional.empty()
-                : Optional.of(Cause.invalidText(
-                        field,
-                        value,
-                        "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must"
-                                + " start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345',"
-                                + " regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"));
+        return check(
+                field,
+                value,
+                MAX_LABEL,
+                LABEL_VALUE,
+                "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must"
+                        + " start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345',"
+                        + " regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')");
     }
 
     public static Optional<Cause> qualifiedName(String field, String name) {
@@ -121,5 +111,12 @@ public final class Names {
                                 + " alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for"
                                 + " validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'), with an optional DNS subdomain"
                                 + " prefix and '/' (e.g. 'example.com/MyName')"));
+    }
+
+    private static Optional<Cause> check(String field, String value, int maxLength, Pattern pattern, String rule) {
+        if (value.length() > maxLength) {
+            return Optional.of(Cause.invalidText(field, value, "must be no more than " + maxLength + " characters"));
+        }
+        return pattern.matcher(value).matches() ? Optional.empty() : Optional.of(Cause.invalidText(field, value, rule));
     }
 }

@@ -18,10 +18,7 @@ final class PlacementValidation {
     }
 
     void check(JsonNode spec, String at) {
-        spec.path("nodeSelector")
-                .properties()
-                .forEach(each -> Names.labelPair(
-                        at + ".nodeSelector", each.getKey(), each.getValue().asText(""), causes));
+        Names.labels(at + ".nodeSelector", spec.path("nodeSelector"), causes);
         tolerations(spec.path("tolerations"), at + ".tolerations");
         nodeAffinity(spec.at("/affinity/nodeAffinity"), at + ".affinity.nodeAffinity");
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {

@@ -59,10 +59,7 @@ final class Templates {
     /** Returns whether a selector is well formed, and adds causes if not. */
     static boolean checkSelector(JsonNode selector, String at, FieldChecks fields) {
         int found = fields.causes().size();
-        selector.path("matchLabels")
-                .properties()
-                .forEach(each -> Names.labelPair(
-                        at + ".matchLabels", each.getKey(), each.getValue().asText(""), fields.causes()));
+        Names.labels(at + ".matchLabels", selector.path("matchLabels"), fields.causes());
         fields.each(selector, at, "matchExpressions", (expression, here) -> checkExpression(expression, here, fields));
         return fields.causes().size() == found;
     }
