@@ -29,22 +29,17 @@ final class ContainerValidation {
     }
 
     void check(JsonNode container, String at, boolean init) {
-        String name = container.path("name").asText("");
-        if (fields.required(container, at, "name")) {
-            fields.add(Names.label(at + ".name", name));
-            if (!names.add(name)) {
-                fields.add(Cause.duplicate(at + ".name", '"' + name + '"'));
-            }
-        }
+        fields.uniqueName(container, at, names);
         String image = container.path("image").asText("");
         if (fields.required(container, at, "image") && !image.equals(image.strip())) {
             fields.add(Cause.invalidText(at + ".image", image, "must not have leading or trailing whitespace"));
         }
         fields.oneOf(container, at, "imagePullPolicy", "Always", "IfNotPresent", "Never");
         fields.oneOf(container, at, "terminationMessagePolicy", "FallbackToLogsOnError", "File");
-        ports(container.path("ports"), at + ".ports");
-        env(container.path("env"), at + ".env");
-        envFrom(container.path("envFrom"), at + ".envFrom");
+        Set<String> portNames = new HashSet<>();
+        fields.each(container, at, "ports", (port, here) -> port(port, here, portNames));
+        fields.each(container, at, "env", this::variable);
+        fields.each(container, at, "envFrom", this::envFrom);
         resources(container.path("resources"), at + ".resources");
         probesAndHooks(container, at, init);
         mounts(container.path("volumeMounts"), at + ".volumeMounts");
@@ -70,73 +65,57 @@ final class ContainerValidation {
         }
     }
 
-    private void ports(JsonNode ports, String at) {
-        Set<String> portNames = new HashSet<>();
-        for (int i = 0; i < ports.size(); i++) {
-            JsonNode port = ports.get(i);
-            String here = at + "[" + i + "]";
-            fields.oneOf(port, here, "protocol", "SCTP", "TCP", "UDP");
-            if (port.path("containerPort").asLong(0) == 0) {
-                fields.add(Cause.required(here + ".containerPort", ""));
+    private void port(JsonNode port, String at, Set<String> portNames) {
+        fields.oneOf(port, at, "protocol", "SCTP", "TCP", "UDP");
+        if (port.path("containerPort").asLong(0) == 0) {
+            fields.add(Cause.required(at + ".containerPort", ""));
+        }
+        for (String field : List.of("containerPort", "hostPort")) {
+            if (port.path(field).asLong(0) != 0) {
+                fields.between(port, at, field, 1, FieldChecks.MAX_PORT);
             }
-            for (String field : List.of("containerPort", "hostPort")) {
-                if (port.path(field).asLong(0) != 0) {
-                    fields.between(port, here, field, 1, FieldChecks.MAX_PORT);
-                }
-            }
-            String name = port.path("name").asText("");
-            if (!name.isEmpty()) {
-                fields.portName(name, here + ".name");
-                if (!portNames.add(name)) {
-                    fields.add(Cause.duplicate(here + ".name", '"' + name + '"'));
-                }
-            }
-            String taken = port.path("protocol").asText("TCP") + "/"
-                    + port.path("hostIP").asText("") + "/"
-                    + port.path("hostPort").asText();
-            if (port.path("hostPort").asLong(0) != 0 && !hostPorts.add(taken)) {
-                fields.add(Cause.duplicate(
-                        here + ".hostPort", port.path("hostPort").asText()));
+        }
+        String name = port.path("name").asText("");
+        if (!name.isEmpty()) {
+            fields.portName(name, at + ".name");
+            fields.unique(name, at + ".name", portNames);
+        }
+        String taken = port.path("protocol").asText("TCP") + "/"
+                + port.path("hostIP").asText("") + "/"
+                + port.path("hostPort").asText();
+        if (port.path("hostPort").asLong(0) != 0 && !hostPorts.add(taken)) {
+            fields.add(Cause.duplicate(at + ".hostPort", port.path("hostPort").asText()));
+        }
+    }
+
+    private void variable(JsonNode variable, String at) {
+        if (fields.required(variable, at, "name")) {
+            variableName(variable.path("name").asText(), at + ".name");
+        }
+        JsonNode source = variable.path("valueFrom");
+        if (source.isMissingNode()) {
+            return;
+        }
+        if (!variable.path("value").asText("").isEmpty()) {
+            fields.add(Cause.invalidText(at + ".valueFrom", "", "may not be specified when `value` is not empty"));
+        }
+        fields.exactlyOne(source, at + ".valueFrom", VALUE_SOURCES);
+        for (String kind : List.of("configMapKeyRef", "secretKeyRef")) {
+            if (source.has(kind)) {
+                fields.required(source.path(kind), at + ".valueFrom." + kind, "key");
             }
         }
     }
 
-    private void env(JsonNode env, String at) {
-        for (int i = 0; i < env.size(); i++) {
-            JsonNode variable = env.get(i);
-            String here = at + "[" + i + "]";
-            if (fields.required(variable, here, "name")) {
-                variableName(variable.path("name").asText(), here + ".name");
-            }
-            JsonNode source = variable.path("valueFrom");
-            if (source.isMissingNode()) {
-                continue;
-            }
-            if (!variable.path("value").asText("").isEmpty()) {
-                fields.add(
-                        Cause.invalidText(here + ".valueFrom", "", "may not be specified when `value` is not empty"));
-            }
-            fields.exactlyOne(source, here + ".valueFrom", VALUE_SOURCES);
-            for (String kind : List.of("configMapKeyRef", "secretKeyRef")) {
-                if (source.has(kind)) {
-                    fields.required(source.path(kind), here + ".valueFrom." + kind, "key");
-                }
-            }
+    private void envFrom(JsonNode source, String at) {
+        fields.exactlyOne(source, at, List.of("configMapRef", "secretRef"));
+        String prefix = source.path("prefix").asText("");
+        if (!prefix.isEmpty()) {
+            variableName(prefix, at + ".prefix");
         }
-    }
-
-    private void envFrom(JsonNode sources, String at) {
-        for (int i = 0; i < sources.size(); i++) {
-            String here = at + "[" + i + "]";
-            fields.exactlyOne(sources.get(i), here, List.of("configMapRef", "secretRef"));
-            String prefix = sources.get(i).path("prefix").asText("");
-            if (!prefix.isEmpty()) {
-                variableName(prefix, here + ".prefix");
-            }
-            for (String kind : List.of("configMapRef", "secretRef")) {
-                if (sources.get(i).has(kind)) {
-                    fields.required(sources.get(i).path(kind), here + "." + kind, "name");
-                }
+        for (String kind : List.of("configMapRef", "secretRef")) {
+            if (source.has(kind)) {
+                fields.required(source.path(kind), at + "." + kind, "name");
             }
         }
     }

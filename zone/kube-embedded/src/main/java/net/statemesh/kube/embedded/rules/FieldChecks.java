@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,41 @@ final class FieldChecks {
         JsonNode list = object.path(field);
         for (int i = 0; i < list.size(); i++) {
             check.accept(list.get(i), path(at, field) + "[" + i + "]");
+        }
+    }
+
+    /** Requires a DNS label that is not among {@code names}, and adds it to them. */
+    void uniqueName(JsonNode object, String at, Set<String> names) {
+        String name = object.path("name").asText("");
+        if (required(object, at, "name")) {
+            add(Names.label(at + ".name", name));
+            unique(name, at + ".name", names);
+        }
+    }
+
+    void unique(String value, String at, Set<String> seen) {
+        if (!seen.add(value)) {
+            causes.add(Cause.duplicate(at, '"' + value + '"'));
+        }
+    }
+
+    /** Validates the operator of a selector's expression, and whether it has values. */
+    void selectorOperator(JsonNode expression, String at) {
+        String operator = expression.path("operator").asText("");
+        boolean hasValues = !expression.path("values").isEmpty();
+        switch (operator) {
+            case "In", "NotIn" -> {
+                if (!hasValues) {
+                    add(Cause.required(at + ".values", "must be specified when `operator` is 'In' or 'NotIn'"));
+                }
+            }
+            case "Exists", "DoesNotExist" -> {
+                if (hasValues) {
+                    add(Cause.forbidden(
+                            at + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
+                }
+            }
+            default -> add(Cause.invalidText(at + ".operator", operator, "not a valid selector operator"));
         }
     }
 

@@ -27,16 +27,13 @@ final class PodValidation {
         fields.atLeast(spec, at, "terminationGracePeriodSeconds", 0);
         fields.between(spec, at, "activeDeadlineSeconds", 1, FieldChecks.MAX_INT);
         names(spec, at);
-        Set<String> volumes = new VolumeValidation(fields).check(spec.path("volumes"), at + ".volumes");
+        Set<String> volumes = new VolumeValidation(fields).check(spec, at);
         if (spec.path("containers").isEmpty()) {
             fields.add(Cause.required(at + ".containers", ""));
         }
         ContainerValidation container = new ContainerValidation(fields, volumes);
         for (String list : PodDefaults.CONTAINER_LISTS) {
-            JsonNode containers = spec.path(list);
-            for (int i = 0; i < containers.size(); i++) {
-                container.check(containers.get(i), at + "." + list + "[" + i + "]", list.equals("initContainers"));
-            }
+            fields.each(spec, at, list, (each, here) -> container.check(each, here, list.equals("initContainers")));
         }
         dns(spec, at);
         security(spec, at);
@@ -74,9 +71,7 @@ final class PodValidation {
                         here + "." + field, config.path(field).toString(), "must not have more than " + most));
             }
         });
-        for (int i = 0; i < config.path("options").size(); i++) {
-            fields.required(config.path("options").get(i), here + ".options[" + i + "]", "name");
-        }
+        fields.each(config, here, "options", (option, one) -> fields.required(option, one, "name"));
     }
 
     private void security(JsonNode spec, String at) {
@@ -92,21 +87,17 @@ final class PodValidation {
                     at + ".shareProcessNamespace", "true", "ShareProcessNamespace and HostPID cannot both be enabled"));
         }
         if (spec.path("hostNetwork").asBoolean(false)) {
-            for (int i = 0; i < spec.path("containers").size(); i++) {
-                hostPorts(spec.path("containers").get(i).path("ports"), at + ".containers[" + i + "].ports");
-            }
+            fields.each(
+                    spec, at, "containers", (container, one) -> fields.each(container, one, "ports", this::hostPort));
         }
     }
 
-    private void hostPorts(JsonNode ports, String at) {
-        for (int i = 0; i < ports.size(); i++) {
-            if (ports.get(i).has("hostPort")
-                    && !ports.get(i).path("hostPort").equals(ports.get(i).path("containerPort"))) {
-                fields.add(Cause.invalid(
-                        at + "[" + i + "].containerPort",
-                        ports.get(i).path("containerPort").asText(),
-                        "must match `hostPort` when `hostNetwork` is true"));
-            }
+    private void hostPort(JsonNode port, String at) {
+        if (port.has("hostPort") && !port.path("hostPort").equals(port.path("containerPort"))) {
+            fields.add(Cause.invalid(
+                    at + ".containerPort",
+                    port.path("containerPort").asText(),
+                    "must match `hostPort` when `hostNetwork` is true"));
         }
     }
 }

@@ -65,23 +65,8 @@ final class Templates {
     }
 
     private static void checkExpression(JsonNode expression, String at, FieldChecks fields) {
-        String operator = expression.path("operator").asText("");
-        JsonNode values = expression.path("values");
         fields.add(Names.qualifiedName(at + ".key", expression.path("key").asText("")));
         fields.each(expression, at, "values", (value, here) -> fields.add(Names.labelValue(here, value.asText(""))));
-        switch (operator) {
-            case "In", "NotIn" -> {
-                if (values.isEmpty()) {
-                    fields.add(Cause.required(at + ".values", "must be specified when `operator` is 'In' or 'NotIn'"));
-                }
-            }
-            case "Exists", "DoesNotExist" -> {
-                if (!values.isEmpty()) {
-                    fields.add(Cause.forbidden(
-                            at + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
-                }
-            }
-            default -> fields.add(Cause.invalidText(at + ".operator", operator, "not a valid selector operator"));
-        }
+        fields.selectorOperator(expression, at);
     }
 }

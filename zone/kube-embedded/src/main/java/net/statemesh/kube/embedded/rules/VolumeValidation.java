@@ -41,19 +41,12 @@ final class VolumeValidation {
     }
 
     /** Validates the volumes and returns their names. */
-    Set<String> check(JsonNode volumes, String at) {
+    Set<String> check(JsonNode spec, String at) {
         Set<String> names = new HashSet<>();
-        for (int i = 0; i < volumes.size(); i++) {
-            String here = at + "[" + i + "]";
-            String name = volumes.get(i).path("name").asText("");
-            if (fields.required(volumes.get(i), here, "name")) {
-                fields.add(Names.label(here + ".name", name));
-                if (!names.add(name)) {
-                    fields.add(Cause.duplicate(here + ".name", '"' + name + '"'));
-                }
-            }
-            source(volumes.get(i), here);
-        }
+        fields.each(spec, at, "volumes", (volume, here) -> {
+            fields.uniqueName(volume, here, names);
+            source(volume, here);
+        });
         return names;
     }
 
@@ -76,35 +69,27 @@ final class VolumeValidation {
                                 here + ".path", source.path("path").asText(), "must not contain '..'"));
                     }
                 }
-                case "projected" -> projections(source.path("sources"), here + ".sources");
+                case "projected" -> fields.each(source, here, "sources", this::projection);
                 default -> {}
             }
         }
     }
 
-    private void projections(JsonNode sources, String at) {
-        for (int i = 0; i < sources.size(); i++) {
-            JsonNode source = sources.get(i);
-            String here = at + "[" + i + "]";
-            fields.exactlyOne(source, here, PROJECTIONS);
-            for (String kind : List.of("configMap", "secret")) {
-                if (source.has(kind)) {
-                    fields.required(source.path(kind), here + "." + kind, "name");
-                }
+    private void projection(JsonNode source, String at) {
+        fields.exactlyOne(source, at, PROJECTIONS);
+        for (String kind : List.of("configMap", "secret")) {
+            if (source.has(kind)) {
+                fields.required(source.path(kind), at + "." + kind, "name");
             }
-            for (String kind : PROJECTIONS) {
-                files(source.path(kind).path("items"), here + "." + kind + ".items", kind.equals("downwardAPI"));
-            }
-            JsonNode token = source.path("serviceAccountToken");
-            if (token.isObject()) {
-                fields.required(token, here + ".serviceAccountToken", "path");
-                fields.between(
-                        token,
-                        here + ".serviceAccountToken",
-                        "expirationSeconds",
-                        LEAST_TOKEN_SECONDS,
-                        MOST_TOKEN_SECONDS);
-            }
+        }
+        for (String kind : PROJECTIONS) {
+            files(source.path(kind).path("items"), at + "." + kind + ".items", kind.equals("downwardAPI"));
+        }
+        JsonNode token = source.path("serviceAccountToken");
+        if (token.isObject()) {
+            fields.required(token, at + ".serviceAccountToken", "path");
+            fields.between(
+                    token, at + ".serviceAccountToken", "expirationSeconds", LEAST_TOKEN_SECONDS, MOST_TOKEN_SECONDS);
         }
     }
 
