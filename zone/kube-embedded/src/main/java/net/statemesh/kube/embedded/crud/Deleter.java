@@ -40,10 +40,7 @@ public final class Deleter {
 
     public Outcome delete(ResourceType type, ObjectKey key, DeleteOptions options, boolean dryRun) {
         if (dryRun || options.dryRun()) {
-            StoredObject seen = writer.store().get(key);
-            if (seen == null) {
-                throw ApiException.notFound(type.group(), type.plural(), key.name());
-            }
+            StoredObject seen = type.existing(writer.store(), key);
             options.check(type, seen);
             return new Outcome(seen.tree(), true);
         }
@@ -51,10 +48,7 @@ public final class Deleter {
             throw ApiException.forbidden("", "namespaces", key.name(), "this namespace may not be deleted");
         }
         for (int attempt = 0; attempt < ObjectWriter.MAX_ATTEMPTS; attempt++) {
-            StoredObject seen = writer.store().get(key);
-            if (seen == null) {
-                throw ApiException.notFound(type.group(), type.plural(), key.name());
-            }
+            StoredObject seen = type.existing(writer.store(), key);
             options.check(type, seen);
             ObjectNode marked = mark(type, seen, options);
             if (removable(marked)) {

@@ -47,10 +47,7 @@ public final class ObjectWriter {
      */
     public StoredObject update(ResourceType type, ObjectKey key, Function<StoredObject, ObjectNode> change) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            StoredObject seen = store.get(key);
-            if (seen == null) {
-                throw ApiException.notFound(type.group(), type.plural(), key.name());
-            }
+            StoredObject seen = type.existing(store, key);
             Optional<StoredObject> written = replace(seen, change.apply(seen));
             if (written.isPresent()) {
                 return written.get();

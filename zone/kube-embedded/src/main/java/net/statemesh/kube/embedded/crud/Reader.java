@@ -25,10 +25,7 @@ final class Reader {
     }
 
     void get(ResourceCall call, Presenter presenter) {
-        StoredObject found = store.get(call.key());
-        if (found == null) {
-            throw call.notFound(call.path().name());
-        }
+        StoredObject found = call.existing(store);
         call.exchange().send(200, "application/json", presenter.one(found));
     }
 

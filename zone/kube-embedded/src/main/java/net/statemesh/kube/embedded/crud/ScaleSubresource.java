@@ -10,7 +10,6 @@ import net.statemesh.kube.embedded.request.Body;
 import net.statemesh.kube.embedded.request.ResourceCall;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectStore;
-import net.statemesh.kube.embedded.store.StoredObject;
 import net.statemesh.kube.embedded.view.Versions;
 
 /** Serves {@code .../NAME/scale}. */
@@ -28,13 +27,7 @@ final class ScaleSubresource implements ResourceService.Subresource {
     @Override
     public void serve(ResourceCall call) {
         ObjectNode object = switch (call.verb()) {
-            case GET -> {
-                StoredObject seen = store.get(call.key());
-                if (seen == null) {
-                    throw call.notFound(call.path().name());
-                }
-                yield seen.tree();
-            }
+            case GET -> call.existing(store).tree();
             case UPDATE -> {
                 ObjectNode scale = Body.object(call.http());
                 yield updater.update(call, before -> Scale.apply(call.type(), before, scale));

@@ -80,10 +80,7 @@ public final class Updater {
     private ObjectNode write(ResourceCall call, UnaryOperator<ObjectNode> change, boolean track) {
         ObjectKey key = call.key();
         for (int attempt = 1; ; attempt++) {
-            StoredObject seen = writer.store().get(key);
-            if (seen == null) {
-                throw call.notFound(key.name());
-            }
+            StoredObject seen = call.existing(writer.store());
             ObjectNode before = admission.versions().asked(call, seen.tree());
             ObjectNode next = next(call, seen, before, change);
             guard.check(call, before, next);

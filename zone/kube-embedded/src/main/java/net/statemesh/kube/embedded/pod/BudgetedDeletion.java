@@ -44,7 +44,7 @@ final class BudgetedDeletion implements ResourceService.Deletion {
         trial.putArray("dryRun").add("All");
         deletion.delete(call, trial);
         if (call.dryRun() || !options.path("dryRun").isEmpty()) {
-            budgets.take(pod(call), true);
+            budgets.take(call.existing(writer.store()), true);
         } else {
             options.putObject("preconditions")
                     .put("uid", Meta.uid(chargeAndMark(call).tree()));
@@ -58,7 +58,7 @@ final class BudgetedDeletion implements ResourceService.Deletion {
      */
     private StoredObject chargeAndMark(ResourceCall call) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            StoredObject pod = pod(call);
+            StoredObject pod = call.existing(writer.store());
             boolean isPaid = budgets.take(pod, false);
             Optional<StoredObject> marked = isPaid
                     ? Optional.of(writer.update(call.type(), call.key(), now -> marked(call, now, pod)))
@@ -86,14 +86,6 @@ final class BudgetedDeletion implements ResourceService.Deletion {
                     .put("reason", "EvictionByEvictionAPI")
                     .put("message", "Eviction API: evicting, as " + call.user().name() + " asked")
                     .put("lastTransitionTime", Meta.time(clock.instant()));
-        }
-        return pod;
-    }
-
-    private StoredObject pod(ResourceCall call) {
-        StoredObject pod = writer.store().get(call.key());
-        if (pod == null) {
-            throw call.notFound(call.path().name());
         }
         return pod;
     }

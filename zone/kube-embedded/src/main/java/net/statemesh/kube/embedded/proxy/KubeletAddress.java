@@ -51,12 +51,12 @@ record KubeletAddress(String node, InetSocketAddress address) {
 
     /** Returns the node of the requested pod, or empty if it is unscheduled. */
     static String node(ObjectStore store, ResourceCall call) {
-        return Json.text(pod(store, call), "spec", "nodeName");
+        return Json.text(call.existing(store).tree(), "spec", "nodeName");
     }
 
     /** Returns the requested container's name, which defaults to the only container. */
     static String container(ObjectStore store, ResourceCall call) {
-        JsonNode pod = pod(store, call);
+        JsonNode pod = call.existing(store).tree();
         List<String> names = new ArrayList<>();
         CONTAINERS.forEach(list -> pod.path("spec")
                 .path(list)
@@ -75,13 +75,5 @@ record KubeletAddress(String node, InetSocketAddress address) {
                     + call.path().name() + ", choose one of: [" + String.join(" ", names) + "]");
         }
         return wanted;
-    }
-
-    private static JsonNode pod(ObjectStore store, ResourceCall call) {
-        StoredObject pod = store.get(call.key());
-        if (pod == null) {
-            throw call.notFound(call.path().name());
-        }
-        return pod.tree();
     }
 }

@@ -20,10 +20,7 @@ public final class NodeProxy implements ResourceService.Subresource {
 
     @Override
     public void serve(ResourceCall call) {
-        StoredObject node = store.get(call.key());
-        if (node == null) {
-            throw call.notFound(call.path().name());
-        }
+        StoredObject node = call.existing(store);
         String target = call.http().target();
         String proxy = "/nodes/" + call.path().name() + "/proxy";
         String beyond = target.substring(target.indexOf(proxy) + proxy.length());

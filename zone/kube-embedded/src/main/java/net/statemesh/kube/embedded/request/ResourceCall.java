@@ -9,6 +9,8 @@ import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.status.Cause;
 import net.statemesh.kube.embedded.store.ObjectKey;
+import net.statemesh.kube.embedded.store.ObjectStore;
+import net.statemesh.kube.embedded.store.StoredObject;
 
 /**
  * One request on a resource. Its verb is authorized, but its body is not validated yet and the object may not exist.
@@ -52,6 +54,10 @@ public record ResourceCall(
         int slash = agent.indexOf('/');
         String program = slash < 0 ? agent : agent.substring(0, slash);
         return program.isEmpty() ? "unknown" : program.substring(0, Math.min(program.length(), 128));
+    }
+
+    public StoredObject existing(ObjectStore store) {
+        return type.existing(store, key());
     }
 
     public ApiException notFound(String name) {

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.kube.embedded.schema.Schema;
+import net.statemesh.kube.embedded.status.ApiException;
 import net.statemesh.kube.embedded.store.ObjectKey;
+import net.statemesh.kube.embedded.store.ObjectStore;
+import net.statemesh.kube.embedded.store.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +106,15 @@ public record ResourceType(
 
     public ObjectKey key(String namespace, String name) {
         return new ObjectKey(id(), namespaced ? namespace : "", name);
+    }
+
+    /** Returns the stored object, or fails with status 404. */
+    public StoredObject existing(ObjectStore store, ObjectKey key) {
+        StoredObject found = store.get(key);
+        if (found == null) {
+            throw ApiException.notFound(group, plural, key.name());
+        }
+        return found;
     }
 
     public boolean isCustom() {

@@ -64,10 +64,7 @@ public final class ViewWrites {
 
     private void replace(ObjectStore store) {
         for (int attempt = 1; ; attempt++) {
-            StoredObject seen = store.get(call.key());
-            if (seen == null) {
-                throw call.notFound(call.path().name());
-            }
+            StoredObject seen = call.existing(store);
             ObjectNode wanted = call.verb() == Verb.UPDATE ? Body.object(call.http()) : patched(seen.copy());
             boolean unconditional = Meta.resourceVersion(wanted).isEmpty();
             if (unconditional) {
