@@ -144,9 +144,8 @@ public final class Creator {
             metadata.remove("namespace");
             return;
         }
-        if (!sent.isEmpty() && !sent.equals(call.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the" + " request");
+        if (!sent.isEmpty()) {
+            call.requireSameNamespace(sent);
         }
         metadata.put("namespace", call.namespace());
         JsonNode version = metadata.path("resourceVersion");

@@ -51,7 +51,7 @@ public final class Deleter {
             StoredObject seen = type.existing(writer.store(), key);
             options.check(type, seen);
             ObjectNode marked = mark(type, seen, options);
-            if (removable(marked)) {
+            if (ObjectWriter.done(marked)) {
                 if (writer.remove(seen)) {
                     return new Outcome(seen.tree(), true);
                 }
@@ -130,13 +130,6 @@ public final class Deleter {
             }
             case UNSET -> {}
         }
-    }
-
-    private static boolean removable(ObjectNode marked) {
-        return Meta.finalizers(marked).isEmpty()
-                && marked.at("/metadata/deletionGracePeriodSeconds").asLong(0) == 0
-                && !(marked.path("kind").asText().equals("Namespace")
-                        && !marked.at("/spec/finalizers").isEmpty());
     }
 
     static ApiException preconditionFailed(ResourceType type, StoredObject seen, String why) {

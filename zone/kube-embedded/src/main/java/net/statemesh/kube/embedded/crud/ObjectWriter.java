@@ -80,7 +80,7 @@ public final class ObjectWriter {
     }
 
     /** An object marked for deletion is removed with its last finalizer, unless it still has a grace period. */
-    private static boolean done(ObjectNode next) {
+    static boolean done(ObjectNode next) {
         return Meta.deleting(next)
                 && Meta.finalizers(next).isEmpty()
                 && next.at("/metadata/deletionGracePeriodSeconds").asLong(0) == 0

@@ -68,17 +68,12 @@ final class Patcher {
                 case JSON -> JsonPatch.apply(object, patch);
                 case MERGE -> MergePatch.apply(object, patch.deepCopy());
                 default ->
-                    StrategicMerge.apply(object, asObject(patch), call.type().schema());
+                    StrategicMerge.apply(
+                            object, Body.patchObject(patch), call.type().schema());
             };
-            ObjectNode result = decoder.accept(call, asObject(patched));
-            if (!Meta.name(result).equals(call.path().name())) {
-                throw ApiException.badRequest("the name of the object (" + Meta.name(result)
-                        + ") does not match the name on the URL (" + call.path().name() + ")");
-            }
-            if (call.type().namespaced() && !Meta.namespace(result).equals(call.namespace())) {
-                throw ApiException.badRequest(
-                        "the namespace of the provided object does not match the namespace sent on the request");
-            }
+            ObjectNode result = decoder.accept(call, Body.patchObject(patched));
+            call.requireSameName(Meta.name(result));
+            call.requireSameNamespace(Meta.namespace(result));
             return result;
         };
     }
@@ -144,7 +139,7 @@ final class Patcher {
     }
 
     private ObjectNode config(ResourceCall call) {
-        ObjectNode config = asObject(Body.yaml(call.http().body()));
+        ObjectNode config = Body.patchObject(Body.yaml(call.http().body()));
         if (config.path("kind").asText("").isEmpty()
                 || config.path("apiVersion").asText("").isEmpty()) {
             throw ApiException.badRequest("an applied configuration must have apiVersion and kind; expected "
@@ -153,26 +148,17 @@ final class Patcher {
         ObjectNode accepted = decoder.accept(call, config);
         ObjectNode metadata = Meta.of(accepted);
         String name = metadata.path("name").asText("");
-        if (!name.isEmpty() && !name.equals(call.path().name())) {
-            throw ApiException.badRequest("the name of the object (" + name + ") does not match the name on the URL ("
-                    + call.path().name() + ")");
+        if (!name.isEmpty()) {
+            call.requireSameName(name);
         }
         metadata.put("name", call.path().name());
         if (call.type().namespaced()) {
             String namespace = metadata.path("namespace").asText("");
-            if (!namespace.isEmpty() && !namespace.equals(call.namespace())) {
-                throw ApiException.badRequest(
-                        "the namespace of the provided object does not match the namespace sent on the request");
+            if (!namespace.isEmpty()) {
+                call.requireSameNamespace(namespace);
             }
             metadata.put("namespace", call.namespace());
         }
         return accepted;
-    }
-
-    private static ObjectNode asObject(JsonNode tree) {
-        if (tree instanceof ObjectNode object) {
-            return object;
-        }
-        throw ApiException.badRequest("the patch and its result must be objects");
     }
 }

@@ -176,9 +176,8 @@ public final class ResourceService {
         String name = Meta.name(sent);
         if (name.isEmpty()) {
             Meta.of(sent).put("name", call.path().name());
-        } else if (!name.equals(call.path().name())) {
-            throw ApiException.badRequest("the name of the object (" + name + ") does not match the name on the URL ("
-                    + call.path().name() + ")");
+        } else {
+            call.requireSameName(name);
         }
         boolean there = store.get(call.key()) != null;
         if (!there

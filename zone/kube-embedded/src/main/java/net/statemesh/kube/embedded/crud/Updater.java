@@ -182,12 +182,7 @@ public final class Updater {
                 "generation",
                 "deletionTimestamp",
                 "deletionGracePeriodSeconds")) {
-            JsonNode value = before.get(field);
-            if (value == null) {
-                metadata.remove(field);
-            } else {
-                metadata.set(field, value);
-            }
+            setOrRemove(metadata, field, before.get(field));
         }
         for (String field : List.of("name", "namespace", "generateName")) {
             JsonNode value = before.get(field);

@@ -73,4 +73,12 @@ public final class Body {
             throw ApiException.badRequest("the body cannot be read: " + e.getMessage());
         }
     }
+
+    /** Requires that a patch, or its result, is an object. */
+    public static ObjectNode patchObject(JsonNode tree) {
+        if (tree instanceof ObjectNode object) {
+            return object;
+        }
+        throw ApiException.badRequest("the patch and its result must be objects");
+    }
 }

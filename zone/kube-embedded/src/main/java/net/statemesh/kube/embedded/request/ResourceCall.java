@@ -56,6 +56,20 @@ public record ResourceCall(
         return program.isEmpty() ? "unknown" : program.substring(0, Math.min(program.length(), 128));
     }
 
+    public void requireSameName(String sent) {
+        if (!sent.equals(path.name())) {
+            throw ApiException.badRequest(
+                    "the name of the object (" + sent + ") does not match the name on the URL (" + path.name() + ")");
+        }
+    }
+
+    public void requireSameNamespace(String sent) {
+        if (type.namespaced() && !sent.equals(namespace())) {
+            throw ApiException.badRequest(
+                    "the namespace of the provided object does not match the namespace sent on the request");
+        }
+    }
+
     public StoredObject existing(ObjectStore store) {
         return type.existing(store, key());
     }

@@ -56,7 +56,7 @@ public final class ViewWrites {
         if (call.verb() == Verb.CREATE) {
             write.send(Verb.CREATE, JSON, Body.object(call.http()), MissingNode.getInstance());
         } else if (Body.mediaType(call.http()).equals(APPLY) && call.verb() == Verb.PATCH) {
-            write.send(Verb.PATCH, APPLY, asObject(Body.yaml(call.http().body())), MissingNode.getInstance());
+            write.send(Verb.PATCH, APPLY, Body.patchObject(Body.yaml(call.http().body())), MissingNode.getInstance());
         } else {
             write.replace(store);
         }
@@ -85,13 +85,13 @@ public final class ViewWrites {
         conversion.show(object.put("apiVersion", call.type().apiVersion()));
         Meta.of(object).remove("resourceVersion");
         JsonNode patch = Body.json(call.http().body());
-        return asObject(
+        return Body.patchObject(
                 switch (Body.mediaType(call.http())) {
                     case "application/json-patch+json" -> JsonPatch.apply(object, patch);
                     case "application/merge-patch+json" -> MergePatch.apply(object, patch);
                     case "application/strategic-merge-patch+json" ->
                         StrategicMerge.apply(
-                                object, asObject(patch), call.type().schema());
+                                object, Body.patchObject(patch), call.type().schema());
                     default ->
                         throw ApiException.of(
                                 415,
@@ -119,12 +119,5 @@ public final class ViewWrites {
                 sent.peer(),
                 sent.http2());
         next.accept(new ResourceCall(converted, call.exchange(), call.user(), verb, call.path(), storedType));
-    }
-
-    private static ObjectNode asObject(JsonNode tree) {
-        if (tree instanceof ObjectNode object) {
-            return object;
-        }
-        throw ApiException.badRequest("the patch and its result must be objects");
     }
 }
