@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -40,18 +38,7 @@ public final class ProtobufBody {
     private static final Set<String> ZERO_COUNTS = Set.of("replicas", "allowed");
 
     private static final class Tables {
-        static final JsonNode FIELD_NUMBERS = read();
-
-        private static JsonNode read() {
-            try (InputStream in = BuiltinTypes.class.getResourceAsStream("builtin-protobuf.json")) {
-                if (in == null) {
-                    throw new IllegalStateException("builtin-protobuf.json is missing from the jar");
-                }
-                return Json.parse(in.readAllBytes());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        static final JsonNode FIELD_NUMBERS = BuiltinTypes.read("builtin-protobuf.json");
     }
 
     private ProtobufBody() {}

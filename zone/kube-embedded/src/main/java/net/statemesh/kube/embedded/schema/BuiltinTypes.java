@@ -33,7 +33,7 @@ public final class BuiltinTypes {
     private final Map<String, Schema> schemas = new HashMap<>();
 
     private static final class Shared {
-        static final BuiltinTypes TYPES = read();
+        static final BuiltinTypes TYPES = new BuiltinTypes(read("builtin-types.json"));
     }
 
     private BuiltinTypes(JsonNode definitions) {
@@ -57,12 +57,13 @@ public final class BuiltinTypes {
         return seen.computeIfAbsent(node, Function.identity());
     }
 
-    private static BuiltinTypes read() {
-        try (InputStream in = BuiltinTypes.class.getResourceAsStream("builtin-types.json")) {
+    /** Reads one of the type descriptions that the jar holds beside this class. */
+    public static JsonNode read(String file) {
+        try (InputStream in = BuiltinTypes.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException("builtin-types.json is missing from the jar");
+                throw new IllegalStateException(file + " is missing from the jar");
             }
-            return new BuiltinTypes(Json.parse(in.readAllBytes()));
+            return Json.parse(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
