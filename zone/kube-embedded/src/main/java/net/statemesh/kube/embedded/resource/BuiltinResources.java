@@ -11,11 +11,13 @@ import net.statemesh.kube.embedded.schema.BuiltinTypes;
 final class BuiltinResources {
     private static final List<String> NONE = List.of();
     private static final List<String> ALL = List.of("all");
-    private static final Set<String> STATUS = Set.of("status");
-    private static final Set<String> SCALED = Set.of("status", "scale");
+    private static final List<String> EXTENSIONS = List.of("api-extensions");
+    private static final List<String> CREATE = List.of("create");
 
     private final BuiltinTypes types;
     private final List<ResourceType> found = new ArrayList<>();
+    private final Group core = new Group("", "api.core.v1.");
+    private final Group networking = new Group("networking.k8s.io", "api.networking.v1.");
 
     private BuiltinResources(BuiltinTypes types) {
         this.types = types;
@@ -35,159 +37,100 @@ final class BuiltinResources {
     }
 
     private void core() {
-        String core = "api.core.v1.";
-        stored("", "Namespace", core, "namespaces", false, List.of("ns"), NONE, Set.of("status", "finalize"));
-        stored("", "Node", core, "nodes", false, List.of("no"), NONE, Set.of("status", "proxy"));
-        stored(
-                "",
+        core.clusterScoped("Namespace", "namespaces", List.of("ns"), NONE, "status", "finalize");
+        core.clusterScoped("Node", "nodes", List.of("no"), NONE, "status", "proxy");
+        core.namespaced(
                 "Pod",
-                core,
                 "pods",
-                true,
                 List.of("po"),
                 ALL,
-                Set.of("status", "binding", "eviction", "log", "exec", "attach", "portforward", "proxy"));
-        stored("", "Service", core, "services", true, List.of("svc"), ALL, Set.of("status", "proxy"));
-        stored("", "Endpoints", core, "endpoints", true, List.of("ep"), NONE, Set.of());
-        stored("", "Secret", core, "secrets", true, NONE, NONE, Set.of());
-        stored("", "ConfigMap", core, "configmaps", true, List.of("cm"), NONE, Set.of());
-        stored("", "Event", core, "events", true, List.of("ev"), NONE, Set.of());
-        stored("", "ServiceAccount", core, "serviceaccounts", true, List.of("sa"), NONE, Set.of("token"));
-        stored("", "ResourceQuota", core, "resourcequotas", true, List.of("quota"), NONE, Set.of("status"));
-        stored("", "PersistentVolume", core, "persistentvolumes", false, List.of("pv"), NONE, Set.of("status"));
-        stored(
-                "",
-                "PersistentVolumeClaim",
-                core,
-                "persistentvolumeclaims",
-                true,
-                List.of("pvc"),
-                NONE,
-                Set.of("status"));
-        createOnly("", "Binding", core, "bindings", true);
+                "status",
+                "binding",
+                "eviction",
+                "log",
+                "exec",
+                "attach",
+                "portforward",
+                "proxy");
+        core.namespaced("Service", "services", List.of("svc"), ALL, "status", "proxy");
+        core.namespaced("Endpoints", "endpoints", List.of("ep"), NONE);
+        core.namespaced("Secret", "secrets", NONE, NONE);
+        core.namespaced("ConfigMap", "configmaps", List.of("cm"), NONE);
+        core.namespaced("Event", "events", List.of("ev"), NONE);
+        core.namespaced("ServiceAccount", "serviceaccounts", List.of("sa"), NONE, "token");
+        core.namespaced("ResourceQuota", "resourcequotas", List.of("quota"), NONE, "status");
+        core.clusterScoped("PersistentVolume", "persistentvolumes", List.of("pv"), NONE, "status");
+        core.namespaced("PersistentVolumeClaim", "persistentvolumeclaims", List.of("pvc"), NONE, "status");
+        core.notStored("Binding", "bindings", true, CREATE);
+        core.namespaced("ReplicationController", "replicationcontrollers", List.of("rc"), ALL, "status", "scale");
+        core.namespaced("PodTemplate", "podtemplates", NONE, NONE);
     }
 
     private void workloads() {
-        String core = "api.core.v1.";
-        String apps = "api.apps.v1.";
-        stored("", "ReplicationController", core, "replicationcontrollers", true, List.of("rc"), ALL, SCALED);
-        stored("", "PodTemplate", core, "podtemplates", true, NONE, NONE, Set.of());
-        stored("apps", "DaemonSet", apps, "daemonsets", true, List.of("ds"), ALL, STATUS);
-        stored("apps", "Deployment", apps, "deployments", true, List.of("deploy"), ALL, SCALED);
-        stored("apps", "ReplicaSet", apps, "replicasets", true, List.of("rs"), ALL, SCALED);
-        stored("apps", "StatefulSet", apps, "statefulsets", true, List.of("sts"), ALL, SCALED);
-        stored("apps", "ControllerRevision", apps, "controllerrevisions", true, NONE, NONE, Set.of());
-        stored(
-                "autoscaling",
-                "HorizontalPodAutoscaler",
-                "api.autoscaling.v2.",
-                "horizontalpodautoscalers",
-                true,
-                List.of("hpa"),
-                ALL,
-                STATUS);
-        stored("batch", "CronJob", "api.batch.v1.", "cronjobs", true, List.of("cj"), ALL, STATUS);
-        stored("batch", "Job", "api.batch.v1.", "jobs", true, NONE, ALL, STATUS);
-        stored("networking.k8s.io", "Ingress", "api.networking.v1.", "ingresses", true, List.of("ing"), NONE, STATUS);
-        stored(
-                "networking.k8s.io",
-                "IngressClass",
-                "api.networking.v1.",
-                "ingressclasses",
-                false,
-                NONE,
-                NONE,
-                Set.of());
+        Group apps = new Group("apps", "api.apps.v1.");
+        apps.namespaced("DaemonSet", "daemonsets", List.of("ds"), ALL, "status");
+        apps.namespaced("Deployment", "deployments", List.of("deploy"), ALL, "status", "scale");
+        apps.namespaced("ReplicaSet", "replicasets", List.of("rs"), ALL, "status", "scale");
+        apps.namespaced("StatefulSet", "statefulsets", List.of("sts"), ALL, "status", "scale");
+        apps.namespaced("ControllerRevision", "controllerrevisions", NONE, NONE);
+        new Group("autoscaling", "api.autoscaling.v2.")
+                .namespaced("HorizontalPodAutoscaler", "horizontalpodautoscalers", List.of("hpa"), ALL, "status");
+        Group batch = new Group("batch", "api.batch.v1.");
+        batch.namespaced("CronJob", "cronjobs", List.of("cj"), ALL, "status");
+        batch.namespaced("Job", "jobs", NONE, ALL, "status");
+        networking.namespaced("Ingress", "ingresses", List.of("ing"), NONE, "status");
+        networking.clusterScoped("IngressClass", "ingressclasses", NONE, NONE);
     }
 
     private void policies() {
-        stored("", "LimitRange", "api.core.v1.", "limitranges", true, List.of("limits"), NONE, Set.of());
-        stored(
-                "policy",
-                "PodDisruptionBudget",
-                "api.policy.v1.",
-                "poddisruptionbudgets",
-                true,
-                List.of("pdb"),
-                NONE,
-                STATUS);
-        stored(
-                "scheduling.k8s.io",
-                "PriorityClass",
-                "api.scheduling.v1.",
-                "priorityclasses",
-                false,
-                List.of("pc"),
-                NONE,
-                Set.of());
-        stored("node.k8s.io", "RuntimeClass", "api.node.v1.", "runtimeclasses", false, NONE, NONE, Set.of());
+        core.namespaced("LimitRange", "limitranges", List.of("limits"), NONE);
+        new Group("policy", "api.policy.v1.")
+                .namespaced("PodDisruptionBudget", "poddisruptionbudgets", List.of("pdb"), NONE, "status");
+        new Group("scheduling.k8s.io", "api.scheduling.v1.")
+                .clusterScoped("PriorityClass", "priorityclasses", List.of("pc"), NONE);
+        new Group("node.k8s.io", "api.node.v1.").clusterScoped("RuntimeClass", "runtimeclasses", NONE, NONE);
+        Group admission = new Group("admissionregistration.k8s.io", "api.admissionregistration.v1.");
         for (String kind : List.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")) {
-            stored(
-                    "admissionregistration.k8s.io",
-                    kind,
-                    "api.admissionregistration.v1.",
-                    kind.toLowerCase(Locale.ROOT) + "s",
-                    false,
-                    NONE,
-                    List.of("api-extensions"),
-                    Set.of());
+            admission.clusterScoped(kind, kind.toLowerCase(Locale.ROOT) + "s", NONE, EXTENSIONS);
         }
     }
 
     private void groups() {
-        String rbac = "rbac.authorization.k8s.io";
-        stored("coordination.k8s.io", "Lease", "api.coordination.v1.", "leases", true, NONE, NONE, Set.of());
-        stored("discovery.k8s.io", "EndpointSlice", "api.discovery.v1.", "endpointslices", true, NONE, NONE, Set.of());
-        stored(
-                "networking.k8s.io",
-                "NetworkPolicy",
-                "api.networking.v1.",
-                "networkpolicies",
-                true,
-                List.of("netpol"),
-                NONE,
-                Set.of());
-        stored(
-                "storage.k8s.io",
-                "StorageClass",
-                "api.storage.v1.",
-                "storageclasses",
-                false,
-                List.of("sc"),
-                NONE,
-                Set.of());
-        stored(rbac, "Role", "api.rbac.v1.", "roles", true, NONE, NONE, Set.of());
-        stored(rbac, "RoleBinding", "api.rbac.v1.", "rolebindings", true, NONE, NONE, Set.of());
-        stored(rbac, "ClusterRole", "api.rbac.v1.", "clusterroles", false, NONE, NONE, Set.of());
-        stored(rbac, "ClusterRoleBinding", "api.rbac.v1.", "clusterrolebindings", false, NONE, NONE, Set.of());
-        stored(
-                "apiextensions.k8s.io",
-                "CustomResourceDefinition",
-                "apiextensions-apiserver.pkg.apis.apiextensions.v1.",
-                "customresourcedefinitions",
-                false,
-                List.of("crd", "crds"),
-                List.of("api-extensions"),
-                Set.of("status"));
+        new Group("coordination.k8s.io", "api.coordination.v1.").namespaced("Lease", "leases", NONE, NONE);
+        new Group("discovery.k8s.io", "api.discovery.v1.").namespaced("EndpointSlice", "endpointslices", NONE, NONE);
+        networking.namespaced("NetworkPolicy", "networkpolicies", List.of("netpol"), NONE);
+        new Group("storage.k8s.io", "api.storage.v1.")
+                .clusterScoped("StorageClass", "storageclasses", List.of("sc"), NONE);
+        Group rbac = new Group("rbac.authorization.k8s.io", "api.rbac.v1.");
+        rbac.namespaced("Role", "roles", NONE, NONE);
+        rbac.namespaced("RoleBinding", "rolebindings", NONE, NONE);
+        rbac.clusterScoped("ClusterRole", "clusterroles", NONE, NONE);
+        rbac.clusterScoped("ClusterRoleBinding", "clusterrolebindings", NONE, NONE);
+        new Group("apiextensions.k8s.io", "apiextensions-apiserver.pkg.apis.apiextensions.v1.")
+                .clusterScoped(
+                        "CustomResourceDefinition",
+                        "customresourcedefinitions",
+                        List.of("crd", "crds"),
+                        EXTENSIONS,
+                        "status");
     }
 
     private void metrics() {
-        String definitions = "metrics.pkg.apis.metrics.v1beta1.";
-        String group = "metrics.k8s.io";
+        Group metrics = new Group("metrics.k8s.io", "metrics.pkg.apis.metrics.v1beta1.");
         List<String> read = List.of("get", "list");
-        add(group, "NodeMetrics", definitions, "nodes", false, NONE, NONE, Set.of(), read);
-        add(group, "PodMetrics", definitions, "pods", true, NONE, NONE, Set.of(), read);
+        metrics.notStored("NodeMetrics", "nodes", false, read);
+        metrics.notStored("PodMetrics", "pods", true, read);
     }
 
     private void reviews() {
-        String authn = "authentication.k8s.io";
-        String authz = "authorization.k8s.io";
-        createOnly(authn, "TokenReview", "api.authentication.v1.", "tokenreviews", false);
-        createOnly(authn, "SelfSubjectReview", "api.authentication.v1.", "selfsubjectreviews", false);
-        createOnly(authz, "SelfSubjectAccessReview", "api.authorization.v1.", "selfsubjectaccessreviews", false);
-        createOnly(authz, "SelfSubjectRulesReview", "api.authorization.v1.", "selfsubjectrulesreviews", false);
-        createOnly(authz, "SubjectAccessReview", "api.authorization.v1.", "subjectaccessreviews", false);
-        createOnly(authz, "LocalSubjectAccessReview", "api.authorization.v1.", "localsubjectaccessreviews", true);
+        Group authn = new Group("authentication.k8s.io", "api.authentication.v1.");
+        authn.notStored("TokenReview", "tokenreviews", false, CREATE);
+        authn.notStored("SelfSubjectReview", "selfsubjectreviews", false, CREATE);
+        Group authz = new Group("authorization.k8s.io", "api.authorization.v1.");
+        authz.notStored("SelfSubjectAccessReview", "selfsubjectaccessreviews", false, CREATE);
+        authz.notStored("SelfSubjectRulesReview", "selfsubjectrulesreviews", false, CREATE);
+        authz.notStored("SubjectAccessReview", "subjectaccessreviews", false, CREATE);
+        authz.notStored("LocalSubjectAccessReview", "localsubjectaccessreviews", true, CREATE);
     }
 
     private void view(String id, String group, String definitions) {
@@ -196,44 +139,51 @@ final class BuiltinResources {
         found.add(kept.viewedAs(group, "v1", types.schema(definitions + kept.kind())));
     }
 
-    private void stored(
-            String group,
-            String kind,
-            String definitions,
-            String plural,
-            boolean namespaced,
-            List<String> shortNames,
-            List<String> categories,
-            Set<String> subresources) {
-        add(group, kind, definitions, plural, namespaced, shortNames, categories, subresources, ResourceType.STORED);
-    }
+    /** An API group, with the prefix of its schemas' names, which ends with its version. */
+    private final class Group {
+        private final String group;
+        private final String definitions;
 
-    private void createOnly(String group, String kind, String definitions, String plural, boolean namespaced) {
-        add(group, kind, definitions, plural, namespaced, NONE, NONE, Set.of(), List.of("create"));
-    }
+        Group(String group, String definitions) {
+            this.group = group;
+            this.definitions = definitions;
+        }
 
-    private void add(
-            String group,
-            String kind,
-            String definitions,
-            String plural,
-            boolean namespaced,
-            List<String> shortNames,
-            List<String> categories,
-            Set<String> subresources,
-            List<String> verbs) {
-        found.add(new ResourceType(
-                group,
-                List.of(definitions.split("\\.", 0)).getLast(),
-                plural,
-                kind.toLowerCase(Locale.ROOT),
-                kind,
-                namespaced,
-                shortNames,
-                categories,
-                subresources,
-                verbs,
-                types.schema(definitions + kind),
-                null));
+        void namespaced(
+                String kind, String plural, List<String> shortNames, List<String> categories, String... subresources) {
+            add(kind, plural, true, shortNames, categories, Set.of(subresources), ResourceType.STORED);
+        }
+
+        void clusterScoped(
+                String kind, String plural, List<String> shortNames, List<String> categories, String... subresources) {
+            add(kind, plural, false, shortNames, categories, Set.of(subresources), ResourceType.STORED);
+        }
+
+        void notStored(String kind, String plural, boolean namespaced, List<String> verbs) {
+            add(kind, plural, namespaced, NONE, NONE, Set.of(), verbs);
+        }
+
+        private void add(
+                String kind,
+                String plural,
+                boolean namespaced,
+                List<String> shortNames,
+                List<String> categories,
+                Set<String> subresources,
+                List<String> verbs) {
+            found.add(new ResourceType(
+                    group,
+                    List.of(definitions.split("\\.", 0)).getLast(),
+                    plural,
+                    kind.toLowerCase(Locale.ROOT),
+                    kind,
+                    namespaced,
+                    shortNames,
+                    categories,
+                    subresources,
+                    verbs,
+                    types.schema(definitions + kind),
+                    null));
+        }
     }
 }
