@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.project.Project;
@@ -59,7 +60,7 @@ public final class ApplicationTriggers {
         if (before != null
                 && !(entrypoints(before).equals(entrypoints(after))
                         && hosts(before).equals(hosts(after))
-                        && udpPorts(before).equals(udpPorts(after)))) {
+                        && before.state().udpPorts().equals(after.state().udpPorts()))) {
             addWaiting(after);
             Stream.concat(hosts(before).stream(), hosts(after).stream())
                     .flatMap(host -> cache.applicationIndex().claiming(host).stream())
@@ -71,12 +72,6 @@ public final class ApplicationTriggers {
         return application.getSpec() == null ? List.of() : application.getSpec().entrypoints();
     }
 
-    private static Map<String, Integer> udpPorts(Application application) {
-        return application.getStatus() == null
-                ? Map.of()
-                : application.getStatus().udpPorts();
-    }
-
     private static Set<String> hosts(Application application) {
         return Set.copyOf(ApplicationIndex.hosts(application));
     }
@@ -86,8 +81,7 @@ public final class ApplicationTriggers {
     }
 
     private void addOwner(HasMetadata part) {
-        Map<String, String> labels =
-                Objects.requireNonNullElse(part.getMetadata().getLabels(), Map.of());
+        Map<String, String> labels = ObjectMetadata.labels(part);
         String application = labels.get(Labels.APPLICATION);
         if (application != null) {
             queue.add(new ObjectKey(part.getMetadata().getNamespace(), application));

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
@@ -50,8 +52,8 @@ final class KeySecrets {
         return owned(bucket, key.name())
                 .filter(secret -> key.nonce().equals(nonceOf(secret)))
                 .map(secret -> new Credentials(
-                        Secrets.entry(secret, BucketSecret.ACCESS_KEY_ID),
-                        Secrets.entry(secret, BucketSecret.SECRET_ACCESS_KEY)));
+                        SecretData.entry(secret, BucketSecret.ACCESS_KEY_ID),
+                        SecretData.entry(secret, BucketSecret.SECRET_ACCESS_KEY)));
     }
 
     /** Returns the nonce of the credentials that are stored for a key. */
@@ -82,7 +84,7 @@ final class KeySecrets {
                         .inNamespace(bucket.getMetadata().getNamespace())
                         .withName(FileSystemNames.mountSecret(user.name()))
                         .get()))
-                .map(secret -> MountSecret.access(Secrets.entry(secret, FileSystemNames.ACCESS))
+                .map(secret -> MountSecret.access(SecretData.entry(secret, FileSystemNames.ACCESS))
                         .path("s3"))
                 .filter(s3 -> s3.path("accessKey").asText().equals(accessKeyId))
                 .findFirst();
@@ -123,15 +125,9 @@ final class KeySecrets {
                 .withName(name)
                 .addToLabels(BucketSecret.LABEL, bucket.name())
                 .addToAnnotations(NONCE, key.nonce())
-                .addNewOwnerReference()
-                .withApiVersion(ApiGroup.API_VERSION)
-                .withKind(bucket.getKind())
-                .withName(bucket.name())
-                .withUid(bucket.getMetadata().getUid())
-                .withController(true)
-                .endOwnerReference()
+                .addToOwnerReferences(ObjectMetadata.controllerReference(bucket))
                 .endMetadata()
-                .withData(Secrets.encode(address.secretEntries(credentials)))
+                .withData(SecretData.encode(address.secretEntries(credentials)))
                 .build();
         Secret before = present.get(name);
         if (before == null) {

@@ -25,6 +25,7 @@ import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.domain.DomainStatus;
 import net.statemesh.api.route.AddressRange;
 import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.plan.certificate.DomainCheck;
 import net.statemesh.zone.plan.certificate.DomainClaim;
 import org.jspecify.annotations.Nullable;
@@ -134,8 +135,7 @@ record DomainVerifier(
     private static Optional<String> obstacle(String name, @Nullable Application application) {
         if (application == null
                 || application.getSpec() == null
-                || application.getStatus() == null
-                || application.getStatus().id() == null) {
+                || application.state().id() == null) {
             return Optional.of("The project has no application '" + name + "'.");
         }
         return application.getSpec().entrypoints().stream()
@@ -298,11 +298,7 @@ record DomainVerifier(
 
     private void write(CustomDomain domain, DomainStatus status) {
         if (!status.equals(domain.getStatus())) {
-            CustomDomain changed = new CustomDomain();
-            changed.setMetadata(domain.getMetadata());
-            changed.setSpec(domain.getSpec());
-            changed.setStatus(status);
-            client.resource(changed).updateStatus();
+            ExactStatus.write(client, CustomDomain::new, domain, status);
         }
     }
 }

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.identity.CertificateAuthority;
@@ -102,19 +104,11 @@ public final class PublicAuthority {
 
     private static Secret secret(String name, Identity authority) {
         return new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace(SystemNames.NAMESPACE)
-                .withName(name)
-                .endMetadata()
+                .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, name))
                 .withType("kubernetes.io/tls")
-                .withData(Map.of(
-                        CERTIFICATE, encoded(PemFiles.text(authority.chain())),
-                        KEY, encoded(PemFiles.text(authority.key()))))
+                .withData(SecretData.encode(
+                        Map.of(CERTIFICATE, PemFiles.text(authority.chain()), KEY, PemFiles.text(authority.key()))))
                 .build();
-    }
-
-    private static String encoded(String pem) {
-        return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static String decoded(Secret secret, String key) {

@@ -9,10 +9,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
-import java.util.Map;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
 import net.statemesh.zone.cache.ObjectKey;
@@ -92,11 +92,7 @@ final class ProjectRemoval {
 
     /** Applying a namespace without labels removes those that this field manager set. */
     private static Namespace bare(String name) {
-        return new NamespaceBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .build();
+        return new NamespaceBuilder().withMetadata(ObjectMetadata.named(name)).build();
     }
 
     private <T extends HasMetadata> void remove(SharedIndexInformer<T> informer, String key) {
@@ -108,9 +104,8 @@ final class ProjectRemoval {
 
     /** The namespace {@code default} may hold pods that do not belong to the zone. */
     private static boolean isOf(String project, Pod pod) {
-        Map<String, String> labels = pod.getMetadata().getLabels();
         return !project.equals(SystemNames.DEFAULT_PROJECT)
-                || (labels != null && project.equals(labels.get(Labels.PROJECT)));
+                || project.equals(ObjectMetadata.labels(pod).get(Labels.PROJECT));
     }
 
     /** Pods of applications and runs are deleted with their owners. */

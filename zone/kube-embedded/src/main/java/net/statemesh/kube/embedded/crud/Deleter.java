@@ -40,10 +40,7 @@ public final class Deleter {
 
     public Outcome delete(ResourceType type, ObjectKey key, DeleteOptions options, boolean dryRun) {
         if (dryRun || options.dryRun()) {
-            StoredObject seen = writer.store().get(key);
-            if (seen == null) {
-                throw ApiException.notFound(type.group(), type.plural(), key.name());
-            }
+            StoredObject seen = type.existing(writer.store(), key);
             options.check(type, seen);
             return new Outcome(seen.tree(), true);
         }
@@ -51,13 +48,10 @@ public final class Deleter {
             throw ApiException.forbidden("", "namespaces", key.name(), "this namespace may not be deleted");
         }
         for (int attempt = 0; attempt < ObjectWriter.MAX_ATTEMPTS; attempt++) {
-            StoredObject seen = writer.store().get(key);
-            if (seen == null) {
-                throw ApiException.notFound(type.group(), type.plural(), key.name());
-            }
+            StoredObject seen = type.existing(writer.store(), key);
             options.check(type, seen);
             ObjectNode marked = mark(type, seen, options);
-            if (removable(marked)) {
+            if (ObjectWriter.done(marked)) {
                 if (writer.remove(seen)) {
                     return new Outcome(seen.tree(), true);
                 }
@@ -136,13 +130,6 @@ public final class Deleter {
             }
             case UNSET -> {}
         }
-    }
-
-    private static boolean removable(ObjectNode marked) {
-        return Meta.finalizers(marked).isEmpty()
-                && marked.at("/metadata/deletionGracePeriodSeconds").asLong(0) == 0
-                && !(marked.path("kind").asText().equals("Namespace")
-                        && !marked.at("/spec/finalizers").isEmpty());
     }
 
     static ApiException preconditionFailed(ResourceType type, StoredObject seen, String why) {

@@ -59,32 +59,14 @@ final class Templates {
     /** Returns whether a selector is well formed, and adds causes if not. */
     static boolean checkSelector(JsonNode selector, String at, FieldChecks fields) {
         int found = fields.causes().size();
-        selector.path("matchLabels")
-                .properties()
-                .forEach(each -> Names.labelPair(
-                        at + ".matchLabels", each.getKey(), each.getValue().asText(""), fields.causes()));
+        Names.labels(at + ".matchLabels", selector.path("matchLabels"), fields.causes());
         fields.each(selector, at, "matchExpressions", (expression, here) -> checkExpression(expression, here, fields));
         return fields.causes().size() == found;
     }
 
     private static void checkExpression(JsonNode expression, String at, FieldChecks fields) {
-        String operator = expression.path("operator").asText("");
-        JsonNode values = expression.path("values");
         fields.add(Names.qualifiedName(at + ".key", expression.path("key").asText("")));
         fields.each(expression, at, "values", (value, here) -> fields.add(Names.labelValue(here, value.asText(""))));
-        switch (operator) {
-            case "In", "NotIn" -> {
-                if (values.isEmpty()) {
-                    fields.add(Cause.required(at + ".values", "must be specified when `operator` is 'In' or 'NotIn'"));
-                }
-            }
-            case "Exists", "DoesNotExist" -> {
-                if (!values.isEmpty()) {
-                    fields.add(Cause.forbidden(
-                            at + ".values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
-                }
-            }
-            default -> fields.add(Cause.invalidText(at + ".operator", operator, "not a valid selector operator"));
-        }
+        fields.selectorOperator(expression, at);
     }
 }
