@@ -191,7 +191,6 @@ public final class EmbeddedZone implements Zone {
     }
 
     public void stopTower(String node) {
-        expectExits(("tower-" + node)::equals);
         admin().ok("dev", "node", "stop-tower", node);
     }
 
@@ -235,7 +234,7 @@ public final class EmbeddedZone implements Zone {
         return true;
     }
 
-    /** Ends a component with SIGKILL; returns when the supervisor has started it again. */
+    /** Sends SIGKILL to a component's process, which it may share with others, and returns when the component runs again. */
     void kill(String component) {
         long pid = pid(component);
         signal(component, "-KILL");
@@ -270,7 +269,15 @@ public final class EmbeddedZone implements Zone {
 
     /** Pids that the zone recorded, the supervisor's included. */
     List<Long> recordedPids() {
-        return records().stream().map(record -> record.path("pid").asLong()).toList();
+        return records().stream()
+                .map(record -> record.path("pid").asLong())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the pid and the command line of each of the zone's processes, from the process table. */
+    public Set<String> processes() throws IOException {
+        return MachineState.of(folder, names()).processes();
     }
 
     private List<JsonNode> records() {

@@ -25,7 +25,11 @@ final class ZoneLogs implements AutoCloseable {
                     + "|Terminating due to java.lang.OutOfMemoryError|panic: |fatal error: )");
 
     private static final Pattern STARTED = Pattern.compile("component=(\\S+) event=(?:started|adopted) pid=(\\d+)");
-    private static final Pattern ENDED = Pattern.compile("component=(\\S+) event=ended ");
+    private static final Pattern STARTED_AS_THREAD = Pattern.compile("component=(\\S+) event=started process=");
+
+    /** A shared process stops a component only on request. */
+    private static final Pattern ENDED = Pattern.compile("component=(\\S+) event=ended (?!reason=\"stopped\")");
+
     private static final int EVIDENCE_LINES = 12;
 
     /** In descending order of name, which puts rotated parts before the newer ones. */
@@ -42,7 +46,7 @@ final class ZoneLogs implements AutoCloseable {
     }
 
     /**
-     * Describes each crash, and each exit that the supervisor saw.
+     * Describes each crash, each exit that the supervisor saw, and each failure of a component inside a shared process.
      *
      * @param endedByTest the pids of processes whose exit is expected
      */
@@ -55,9 +59,12 @@ final class ZoneLogs implements AutoCloseable {
                     .toList();
             for (int i = 0; i < lines.size(); i++) {
                 Matcher started = STARTED.matcher(lines.get(i));
+                Matcher startedAsThread = STARTED_AS_THREAD.matcher(lines.get(i));
                 Matcher ended = ENDED.matcher(lines.get(i));
                 if (started.find()) {
                     pids.put(started.group(1), Long.valueOf(started.group(2)));
+                } else if (startedAsThread.find()) {
+                    pids.remove(startedAsThread.group(1)); // No signal explains the end of a single thread.
                 } else if (ended.find() && !endedByTest.contains(pids.getOrDefault(ended.group(1), 0L))) {
                     found.add(file.getKey() + ": " + lines.get(i));
                 } else if (CRASH.matcher(lines.get(i)).find()) {

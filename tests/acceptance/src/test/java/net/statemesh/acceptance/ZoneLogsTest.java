@@ -31,6 +31,20 @@ class ZoneLogsTest {
     }
 
     @Test
+    void failureInsideASharedProcessIsACrashEvenIfTheTestKillsThatProcessLater() throws IOException {
+        Files.writeString(logs.resolve("tower-node-1.log"), """
+                component=tower-node-1 event=started process=machine-components-node-1 pid=10
+                component=tower-node-1 event=ended reason="stopped"
+                component=tower-node-1 event=started process=machine-components-node-1 pid=10
+                component=tower-node-1 event=ended reason="failed: java.io.IOException"
+                """);
+
+        try (ZoneLogs opened = new ZoneLogs(logs)) {
+            assertThat(opened.crashes(Set.of(10L))).singleElement().asString().contains("IOException");
+        }
+    }
+
+    @Test
     void jvmCrashDuringShutdownIsFoundAfterThePurge() throws IOException {
         Path log = Files.writeString(logs.resolve("validator-1.log"), "event=stopping\n");
 

@@ -13,7 +13,7 @@ enum Capability {
     VMS("Virtual machines", VmJourney::new, "master", "agent", "kubelet"),
     WORKLOADS("Container workloads", WorkloadsJourney::new, "master", "agent", "kubelet", "registry"),
     BUCKETS("Object storage", BucketsJourney::new, "master", "ingress"),
-    VOLUMES("Block storage", VolumesJourney::new, "volumes", "storage"),
+    VOLUMES("Block storage", VolumesJourney::new, "volume-controller", "storage"),
     CONSOLE("Web console", ConsoleJourney::new, "master", "ingress"),
     REGIONS("Regions and traffic between zones", RegionsJourney::new, "region"),
     BRIDGE("Stablecoin bridge", BridgeJourney::new, "dev-bridge"),

@@ -19,7 +19,7 @@ enum Fault {
         void inject(Setup setup) {
             setup.kill(List.of(
                     "master",
-                    "volumes",
+                    "volume-controller",
                     "region",
                     "validator-1",
                     "etcd",

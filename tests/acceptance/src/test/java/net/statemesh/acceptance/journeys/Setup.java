@@ -150,7 +150,7 @@ final class Setup implements AutoCloseable {
                 .asLong();
     }
 
-    /** Sends SIGKILL to those of these components that the zone has, and waits until the supervisor has started them again. */
+    /** Sends SIGKILL to the processes of those of these components that the zone has, and waits until the components run again. */
     void kill(List<String> components) {
         zone.expectExits(components::contains);
         Map<Path, Long> killed = components.stream()
@@ -160,18 +160,23 @@ final class Setup implements AutoCloseable {
                         record -> record,
                         record -> Shell.json(record).path("pid").asLong()));
         assertThat(killed).as("processes of %s", components).isNotEmpty();
-        killed.values().forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
+        Set.copyOf(killed.values())
+                .forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
         Journey.eventually(() -> killed.forEach((record, pid) ->
                 assertThat(Shell.json(record).path("pid").asLong()).isPositive().isNotEqualTo(pid)));
     }
 
-    /** Returns the end of each log whose component has one of the words in its name. It works while the zone is down. */
+    /**
+     * Returns the end of each log whose component has one of the words in its name. The logs of shared processes are always included,
+     * because they say why such a process exited. It works while the zone is down.
+     */
     String logs(List<String> words) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String machine : machines()) {
             for (Path log : list(servicesOf(machine).resolve("logs"))) {
                 String name = log.getFileName().toString();
-                if (name.endsWith(".log") && words.stream().anyMatch(name::contains)) {
+                if (name.endsWith(".log")
+                        && (name.contains("-components") || words.stream().anyMatch(name::contains))) {
                     text.append("%n--- the end of %s%n".formatted(zone.folder().relativize(log)))
                             .append(admin().run("tail", "-n" + LOG_LINES, log.toString())
                                     .out());

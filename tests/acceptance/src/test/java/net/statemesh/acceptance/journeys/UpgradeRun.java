@@ -3,8 +3,11 @@ package net.statemesh.acceptance.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.acceptance.Shell;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Opens a zone of the last release with this one. The release's own CLI performs the journeys that store something: a volume, a bucket, a
+ * Upgrades a running zone of the last release to this one. The release's own CLI performs the journeys that store something: a volume, a bucket, a
  * file system, a virtual machine, users, and a ledger with a funded pot. The property {@code statemesh.release} names its executable.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,33 +59,80 @@ abstract class UpgradeRun {
 
     @TestFactory
     @Order(1)
-    final Stream<DynamicTest> theReleaseStoresData() {
-        assertThat(commandsOfTheZone()).anyMatch(this::isOfTheRelease);
+    final Stream<DynamicTest> theReleaseStoresData() throws IOException {
+        assertThat(jvms()).isNotEmpty().allMatch(this::isOfTheRelease);
         return journeys.perform();
     }
 
     @TestFactory
     @Order(2)
-    final Stream<DynamicTest> thisVersionOpensIt() {
-        setup.admin().ok("down", "--grace=1");
+    final Stream<DynamicTest> thisVersionUpgradesIt() {
+        setup.zone().expectExits(_ -> true);
         setup.zone().useProgram(Shell.statemesh());
         setup.up();
+        return Stream.concat(
+                Stream.of(
+                        DynamicTest.dynamicTest(
+                                "no JVM of the release is left",
+                                () -> assertThat(jvms()).isNotEmpty().noneMatch(this::isOfTheRelease)),
+                        DynamicTest.dynamicTest("components share processes", this::assertComponentsShareProcesses)),
+                journeys.verifyAfter("upgrade"));
+    }
 
-        assertThat(commandsOfTheZone()).isNotEmpty().noneMatch(this::isOfTheRelease);
-        return journeys.verifyAfter("upgrade");
+    /** Containers and mounts outlive an upgrade. After a restart, this version has to open all data by itself. */
+    @TestFactory
+    @Order(3)
+    final Stream<DynamicTest> thisVersionRestartsIt() throws Throwable {
+        Stream<DynamicTest> verification = journeys.verifyAfter(Fault.RESTART);
+        return Stream.concat(
+                Stream.of(DynamicTest.dynamicTest(
+                        "no process of the release is left",
+                        () -> assertThat(setup.zone().processes()).isNotEmpty().noneMatch(this::isOfTheRelease))),
+                verification);
     }
 
     @TestFactory
-    @Order(3)
+    @Order(4)
     final Stream<DynamicTest> theBillIsSettled() {
         return journeys.finish();
     }
 
-    private List<String> commandsOfTheZone() {
-        return Shell.json(setup.admin().statemesh("status", "-o", "json").out()).findValuesAsText("pid").stream()
-                .map(pid ->
-                        setup.admin().run("ps", "-ww", "-o", "args=", "-p", pid).out())
+    /** Returns the JVMs that run components or supervisors. The daemon of a mounted file system belongs to its pod, and stays. */
+    private List<String> jvms() throws IOException {
+        return setup.zone().processes().stream()
+                .filter(process -> process.contains(" net.statemesh.launcher.Main run "))
                 .toList();
+    }
+
+    private void assertComponentsShareProcesses() throws IOException {
+        Map<String, Long> pids = Shell.json(
+                        setup.admin().statemesh("status", "-o", "json").out())
+                .path("components")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        row -> row.path("name").asText(), row -> row.path("pid").asLong()));
+        for (String node : setup.zone().nodes()) {
+            switch (setup.engine()) {
+                case EMBEDDED -> assertShare(pids, "machine-components", "%s-" + node, "agent", "tower");
+                case KUBERNETES ->
+                    assertShare(pids, "machine-components", node + "/%s", "mesh", "node-service", "network", "tower");
+            }
+        }
+        if (setup.engine() == Engine.KUBERNETES) {
+            String row = Setup.CONTROL_MACHINE + "/%s";
+            assertShare(pids, "machine-components", row, "mesh", "zone-maintenance");
+            assertShare(pids, "control-components", row, "zone-master", "enrollment", "cluster-dns");
+        }
+    }
+
+    /** @param row the format of the components' names in {@code status} */
+    private void assertShare(Map<String, Long> pids, String role, String row, String... components) throws IOException {
+        List<String> names = Stream.of(components).map(row::formatted).toList();
+        Long pid = pids.get(names.getFirst());
+        assertThat(names.stream().map(pids::get))
+                .as("the pids of %s in %s", names, pids)
+                .containsOnly(pid);
+        assertThat(jvms()).anyMatch(jvm -> jvm.startsWith(pid + " ") && jvm.contains(" run " + role + " "));
     }
 
     private boolean isOfTheRelease(String command) {
