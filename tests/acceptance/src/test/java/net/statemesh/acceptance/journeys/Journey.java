@@ -138,6 +138,10 @@ abstract class Journey implements AutoCloseable {
         convergence().untilAsserted(assertion);
     }
 
+    static void eventually(Duration pollInterval, ThrowingRunnable assertion) {
+        convergence().pollInterval(pollInterval).untilAsserted(assertion);
+    }
+
     private static ConditionFactory convergence() {
         return Awaitility.await()
                 .atMost(LIMIT)

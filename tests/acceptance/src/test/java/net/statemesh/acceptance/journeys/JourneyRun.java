@@ -60,39 +60,49 @@ abstract class JourneyRun {
         return journeys.perform();
     }
 
+    /** This precedes the loss of a node, after which the replicas are no longer spread over all nodes. */
     @TestFactory
     @Order(2)
+    final Stream<DynamicTest> jvmKills() {
+        return hasFaults() ? journeys.killEachJvm() : Stream.empty();
+    }
+
+    @TestFactory
+    @Order(3)
     final Stream<DynamicTest> nodeLoss() throws Throwable {
         return after(Fault.NODE_LOSS);
     }
 
     @TestFactory
-    @Order(3)
+    @Order(4)
     final Stream<DynamicTest> controlPlaneLoss() throws Throwable {
         setup.powerOnAll();
         return after(Fault.CONTROL_PLANE_LOSS);
     }
 
     @TestFactory
-    @Order(4)
+    @Order(5)
     final Stream<DynamicTest> crash() throws Throwable {
         return setup.engine() == Engine.EMBEDDED ? after(Fault.CRASH) : Stream.empty();
     }
 
     @TestFactory
-    @Order(5)
+    @Order(6)
     final Stream<DynamicTest> restart() throws Throwable {
         return after(Fault.RESTART);
     }
 
     @TestFactory
-    @Order(6)
+    @Order(7)
     final Stream<DynamicTest> finish() {
         return journeys.finish();
     }
 
     private Stream<DynamicTest> after(Fault fault) throws Throwable {
-        boolean isWanted = Boolean.parseBoolean(System.getProperty("statemesh.faults", "true"));
-        return isWanted && !journeys.isEmpty() ? journeys.verifyAfter(fault) : Stream.empty();
+        return hasFaults() && !journeys.isEmpty() ? journeys.verifyAfter(fault) : Stream.empty();
+    }
+
+    private static boolean hasFaults() {
+        return Boolean.parseBoolean(System.getProperty("statemesh.faults", "true"));
     }
 }

@@ -51,6 +51,17 @@ final class Journeys implements AutoCloseable {
         });
     }
 
+    /** The failover journey watches these kills. The other journeys are verified after the next fault. */
+    Stream<DynamicTest> killEachJvm() {
+        return remaining()
+                .filter(Capability.FAILOVER::equals)
+                .map(capability -> test(
+                        capability,
+                        "is served while each JVM is killed",
+                        ExecutionMode.SAME_THREAD,
+                        journey -> ((FailoverJourney) journey).killEachJvm()));
+    }
+
     Stream<DynamicTest> verifyAfter(Fault fault) throws Throwable {
         String name = fault.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         remaining().forEach(capability -> all.get(capability).prepareFor(fault));

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -150,6 +151,17 @@ final class Setup implements AutoCloseable {
                 .asLong();
     }
 
+    /** Returns the records of a machine's processes and components, by their names. */
+    Map<String, JsonNode> records(String machine) throws IOException {
+        Map<String, JsonNode> records = new TreeMap<>();
+        list(servicesOf(machine).resolve("run")).stream()
+                .filter(file -> file.toString().endsWith(".json"))
+                .map(Shell::json)
+                .filter(record -> record.has("pid"))
+                .forEach(record -> records.put(record.path("name").asText(), record));
+        return records;
+    }
+
     /** Sends SIGKILL to the processes of those of these components that the zone has, and waits until the components run again. */
     void kill(List<String> components) {
         zone.expectExits(components::contains);
@@ -186,7 +198,7 @@ final class Setup implements AutoCloseable {
         return text.toString();
     }
 
-    private List<String> machines() throws IOException {
+    List<String> machines() throws IOException {
         return engine == Engine.EMBEDDED
                 ? List.of(CONTROL_MACHINE)
                 : list(zone.folder().resolve("nodes")).stream()
