@@ -128,9 +128,13 @@ class ControlMachinesTest {
 
         assertThat(machines.run(1, process + "etcd")).isEqualTo(etcd);
         assertThat(machines.run(1, process + "zone-master")).isNotEqualTo(master);
+        assertThat(machines.run(1, process + "zone-master"))
+                .as("the process behind the alias")
+                .isEqualTo(machines.run(1, process + "control-components"));
         assertThat(requestAsNode(1)).isEqualTo("200");
     }
 
+    /** The unit of the enrollment service is an alias, so these commands also stop and start the master. */
     private void revocationOutlastsTheLossOfItsFile() {
         machines.run(
                 1, "statemesh node revoke node-5 --yes; systemctl stop statemesh-kube-apiserver statemesh-enrollment");
@@ -273,7 +277,7 @@ class ControlMachinesTest {
         machines.powerOn(1, "control-1", "first");
         machines.eventually(
                 1,
-                "journalctl -u statemesh-zone-maintenance | grep certificates-renewed; statemesh host status; kubectl get secret kept");
+                "statemesh host logs zone-maintenance --tail 1000 | grep certificates-renewed; statemesh host status; kubectl get secret kept");
     }
 
     /** Deploys a page that shows the application's name, and waits until the machine's router serves it. */

@@ -84,13 +84,13 @@ class RegionMachinesTest {
     }
 
     private void theGatewayRestartsWithoutTheChain() {
-        machines.run(1, "systemctl stop chain statemesh-region");
+        machines.run(1, "systemctl stop chain; statemesh host stop region");
         assertThat(machines.run(1, "wg show smregion peers")).isNotEmpty();
         machines.run(
                 2, "kubectl patch service db -n default --type merge -p '{\"spec\": {\"ports\": [{\"port\": 5433}]}}'");
-        machines.run(1, "systemctl start statemesh-region");
+        machines.run(1, "statemesh host start region");
         machines.eventually(1, IMPORTED + " | grep -x 5433");
-        assertThat(machines.run(1, "journalctl -u statemesh-region"))
+        assertThat(machines.run(1, "statemesh host logs region --tail 10000"))
                 .contains("peer-changed")
                 .doesNotContain("write-failed");
     }

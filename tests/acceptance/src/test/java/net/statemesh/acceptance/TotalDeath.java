@@ -22,7 +22,8 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
         JsonNode up = zone.up();
         assertThat(up.path("example").path("url").asText()).isEqualTo(url);
         assertServes(url);
-        assertThat(zone.recordedPids()).doesNotContainAnyElementsOf(before);
+        // A shared process writes the records of its components only once it has started.
+        await().untilAsserted(() -> assertThat(zone.recordedPids()).doesNotContainAnyElementsOf(before));
     }
 
     @Test
