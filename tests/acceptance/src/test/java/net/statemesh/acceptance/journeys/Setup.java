@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -150,7 +151,18 @@ final class Setup implements AutoCloseable {
                 .asLong();
     }
 
-    /** Sends SIGKILL to those of these components that the zone has, and waits until the supervisor has started them again. */
+    /** Returns the records of a machine's processes and components, by their names. */
+    Map<String, JsonNode> records(String machine) throws IOException {
+        Map<String, JsonNode> records = new TreeMap<>();
+        list(servicesOf(machine).resolve("run")).stream()
+                .filter(file -> file.toString().endsWith(".json"))
+                .map(Shell::json)
+                .filter(record -> record.has("pid"))
+                .forEach(record -> records.put(record.path("name").asText(), record));
+        return records;
+    }
+
+    /** Sends SIGKILL to the processes of those of these components that the zone has, and waits until the components run again. */
     void kill(List<String> components) {
         zone.expectExits(components::contains);
         Map<Path, Long> killed = components.stream()
@@ -160,18 +172,23 @@ final class Setup implements AutoCloseable {
                         record -> record,
                         record -> Shell.json(record).path("pid").asLong()));
         assertThat(killed).as("processes of %s", components).isNotEmpty();
-        killed.values().forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
+        Set.copyOf(killed.values())
+                .forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
         Journey.eventually(() -> killed.forEach((record, pid) ->
                 assertThat(Shell.json(record).path("pid").asLong()).isPositive().isNotEqualTo(pid)));
     }
 
-    /** Returns the end of each log whose component has one of the words in its name. It works while the zone is down. */
+    /**
+     * Returns the end of each log whose component has one of the words in its name. The logs of shared processes are always included,
+     * because they say why such a process exited. It works while the zone is down.
+     */
     String logs(List<String> words) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String machine : machines()) {
             for (Path log : list(servicesOf(machine).resolve("logs"))) {
                 String name = log.getFileName().toString();
-                if (name.endsWith(".log") && words.stream().anyMatch(name::contains)) {
+                if (name.endsWith(".log")
+                        && (name.contains("-components") || words.stream().anyMatch(name::contains))) {
                     text.append("%n--- the end of %s%n".formatted(zone.folder().relativize(log)))
                             .append(admin().run("tail", "-n" + LOG_LINES, log.toString())
                                     .out());
@@ -181,7 +198,7 @@ final class Setup implements AutoCloseable {
         return text.toString();
     }
 
-    private List<String> machines() throws IOException {
+    List<String> machines() throws IOException {
         return engine == Engine.EMBEDDED
                 ? List.of(CONTROL_MACHINE)
                 : list(zone.folder().resolve("nodes")).stream()
