@@ -10,9 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,7 +52,6 @@ final class Rooms {
             throw new UncheckedIOException(e);
         }
     }
-
 
     private static List<String> matches(Pattern pattern, Path file) {
         try {

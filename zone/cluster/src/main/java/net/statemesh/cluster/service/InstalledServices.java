@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.service;
 
-import net.statemesh.machine.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 
 /** The file {@code services.json}, which lists the services of a machine in the order of their first installation. */
 public final class InstalledServices {
