@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +24,7 @@ final class Supervised {
     private static final long NEEDS_POLL_MILLIS = 50;
     private static final long POWER_POLL_MILLIS = 200;
     private static final long GRACE_MILLIS = 10_000;
+    private static final long ADOPTED_POLL_MILLIS = 500;
 
     private final ComponentSpec spec;
     private final ZoneFolder folder;
@@ -84,11 +84,19 @@ final class Supervised {
     private void adopt(ComponentRecord running) {
         record = running;
         startedBefore = true;
-        Future<?> _ = ProcessHandle.of(running.pid())
-                .<CompletableFuture<?>>map(ProcessHandle::onExit)
-                .orElseGet(() -> CompletableFuture.completedFuture(null))
-                .thenRun(() -> later(0, () -> ended(ExitReason.UNKNOWN)));
+        watchAdopted();
         LOG.log(Level.INFO, "component={0} event=adopted pid={1,number,#}", new Object[] {spec.name(), running.pid()});
+    }
+
+    /** The JDK notices the exit of another parent's child only after up to five seconds. */
+    private void watchAdopted() {
+        later(ADOPTED_POLL_MILLIS, () -> {
+            if (record.isAlive()) {
+                watchAdopted();
+            } else {
+                ended(ExitReason.UNKNOWN);
+            }
+        });
     }
 
     private void replace(ProcessIdentity process, String reason) {

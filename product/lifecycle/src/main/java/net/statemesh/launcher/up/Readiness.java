@@ -34,6 +34,7 @@ final class Readiness {
     private final ZoneFolder folder;
     private final List<ComponentSpec> components;
     private final Clock clock;
+    private final Instant started;
     private final Consumer<String> slow;
 
     /**
@@ -45,6 +46,7 @@ final class Readiness {
         this.folder = folder;
         this.components = components;
         this.clock = clock;
+        this.started = clock.instant();
     }
 
     /**
@@ -92,7 +94,11 @@ final class Readiness {
         Optional<ComponentRecord> record = ComponentRecord.stored(folder, component);
         if (record.isPresent()
                 && record.get().restarts() >= HOPELESS_RESTARTS
-                && record.get().lastExit() != null
+                // An exit from before this start says nothing about the next attempt.
+                && record.get()
+                        .exit()
+                        .filter(exit -> !Instant.parse(exit.at()).isBefore(started))
+                        .isPresent()
                 && !record.get().isAlive()) {
             throw new StateMeshException(
                     LauncherErrors.COMPONENT_FAILS,

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,34 @@ class ReadinessTest {
         });
 
         assertThat(said).containsExactly("agent: not ready after 80 s", "agent: not ready after 160 s");
+    }
+
+    @Test
+    void onlyExitsSinceTheStartMakeWaitingHopeless() throws IOException {
+        ZoneFolder folder = new ZoneFolder(root);
+        Instant start = Instant.EPOCH.plusSeconds(60);
+        Readiness readiness = new Readiness(folder, List.of(), Clock.fixed(start, ZoneOffset.UTC), _ -> {});
+        Iterator<Optional<String>> answers =
+                List.of(Optional.of("not yet"), Optional.<String>empty()).iterator();
+
+        JsonFile.write(folder.componentRecord("master"), exitedAt(Instant.EPOCH));
+        readiness.await("master", answers::next);
+
+        JsonFile.write(folder.componentRecord("master"), exitedAt(start));
+        assertThatThrownBy(() -> readiness.await("master", () -> Optional.of("not yet")))
+                .hasMessageContaining("master keeps exiting: exit code 1");
+    }
+
+    private static ComponentRecord exitedAt(Instant time) {
+        return new ComponentRecord(
+                "master",
+                0,
+                0,
+                time.toString(),
+                List.of("master"),
+                3,
+                "1",
+                new ComponentRecord.Exit(time.toString(), "exit code 1"));
     }
 
     private static ComponentRecord record(String version) {
