@@ -60,7 +60,7 @@ final class FailoverJourney extends Journey {
     }
 
     /**
-     * Kills one JVM after the other, and then restarts a component inside its JVM. Meanwhile visitors request the shop, and its replicas
+     * Restarts a component inside its JVM, and then kills one JVM after the other. Meanwhile visitors request the shop, and its replicas
      * call another application by name. Only requests through the killed router may fail.
      */
     void killEachJvm() throws Throwable {
@@ -70,13 +70,14 @@ final class FailoverJourney extends Journey {
         List<Outage> outages = new ArrayList<>();
         List<String> calls = new ArrayList<>();
         try (SteadyRequests requests = steadyRequests(url)) {
+            Journeys.timed("a component is restarted inside its JVM", this::restartAComponent);
             for (Jvm jvm : jvms) {
                 Instant start = Instant.now();
                 Journeys.timed(jvm + " is killed and ready again", jvm::kill);
                 awaitPage(url, "open");
                 outages.add(new Outage(jvm, start, Instant.now()));
             }
-            Journeys.timed("a component is restarted inside its JVM", this::restartAComponent);
+
             requests.finish();
             eventually(() -> calls.addAll(inEachReplica(STOP_CALLS)));
 
@@ -92,6 +93,13 @@ final class FailoverJourney extends Journey {
         }
         // A tower may have missed a slot, and its jail would move replicas during the next fault.
         setup.awaitAllElected();
+        // Replicas that jails have moved to one node do not spread out again by themselves.
+        if (Replicas.readyOn(owner(), "shop").stream().distinct().count() == 1) {
+            JsonNode replica = awaitReplicas(owner(), "shop", REPLICAS).getFirst();
+            owner().kubectl("delete", "pod", replica.at("/metadata/name").asText(), "--grace-period=1")
+                    .succeeded();
+        }
+        verify();
     }
 
     private void restartAComponent() throws IOException {

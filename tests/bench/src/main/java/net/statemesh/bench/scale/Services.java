@@ -22,10 +22,10 @@ final class Services {
     static final String PEAK = "VmHWM:";
 
     private static final String PKI = "/var/lib/statemesh/zone/pki/";
-    private static final String MASTER = "zone-master";
+    private static final String MASTER = "control-components";
     private static final String CONTROLLER_MANAGER = "kube-controller-manager";
     private static final String ETCD = "etcd";
-    private static final String ON_NODE = "network";
+    private static final String ON_NODE = "machine-components";
     private static final List<String> OWN = List.of(MASTER, "ingress", "billing", ON_NODE);
     private static final List<String> UPSTREAM = List.of("kube-apiserver", CONTROLLER_MANAGER, ETCD);
 

@@ -86,8 +86,9 @@ public final class Happening {
     }
 
     private static String actor(Event event) {
-        if (ObjectMetadata.annotations(event).containsKey(Annotations.ACTOR)) {
-            return ObjectMetadata.annotations(event).get(Annotations.ACTOR);
+        String actor = ObjectMetadata.annotations(event).get(Annotations.ACTOR);
+        if (actor != null) {
+            return actor;
         }
         String component = event.getSource() == null ? null : event.getSource().getComponent();
         return component == null ? Objects.requireNonNullElse(event.getReportingComponent(), "") : component;
