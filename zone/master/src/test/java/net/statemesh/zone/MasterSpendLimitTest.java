@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Set;
+import java.util.stream.Collectors;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Phase;
@@ -29,8 +30,9 @@ class MasterSpendLimitTest extends MasterFixture {
         assertThat(podNames()).isEqualTo(running);
         await().until(() -> reasons().contains(Reason.BEYOND_SPEND_LIMIT));
 
+        Set<String> deleted = podUids();
         zone.admin().pods().inNamespace(project).withGracePeriod(0).delete();
-        await().untilAsserted(() -> assertThat(podNames()).hasSize(2).doesNotContainAnyElementsOf(running));
+        await().untilAsserted(() -> assertThat(podUids()).hasSize(2).doesNotContainAnyElementsOf(deleted));
 
         patchWeb("{'containers': [{'name': 'web', 'image': 'sized:2'}]}");
         await().untilAsserted(() -> assertThat(images()).containsExactly("sized:2", "sized:2"));
@@ -76,5 +78,12 @@ class MasterSpendLimitTest extends MasterFixture {
                 .inNamespace(project)
                 .withName("web")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), ("{'spec': " + spec + "}").replace('\'', '"'));
+    }
+
+    /** A replacement can get the name of a deleted replica. */
+    private Set<String> podUids() {
+        return zone.pods(project).stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
     }
 }
