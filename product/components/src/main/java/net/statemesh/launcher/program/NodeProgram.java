@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Daemon;
@@ -48,6 +46,7 @@ final class NodeProgram implements Program {
 
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(1);
     /** The kubelet's port number, over UDP. */
     private static final int HEALTH_PORT = 10_250;
 
@@ -96,6 +95,8 @@ final class NodeProgram implements Program {
         NodeFolder.State state = state(folder);
         SigningKey nodeKey = KeyFile.read(options.file("--node-key"));
         Optional<Path> storage = Optional.ofNullable(options.text("--storage")).map(Path::of);
+        AtomicBoolean needsStorage =
+                new AtomicBoolean(storage.map(Files::exists).orElse(true));
         try (RoleLife life = new RoleLife();
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
@@ -107,17 +108,32 @@ final class NodeProgram implements Program {
                     new RegistryMirrors(folder).preferReachable(state(folder).zone(), RegistryTokens.PORT);
                     return PROBE_INTERVAL;
                 });
+                Daemon _ = storage.map(data -> keepStorageFolder(data, needsStorage))
+                        .orElse(null);
                 Parts member = new Parts()) {
             // Both hold a socket inside their loop, which must be free before the next start.
-            member.keep(Daemon.start(
-                    "health-member",
-                    Set.of(IOException.class),
-                    () -> runMember(folder, state.grant(), options.file("--state"), fence, storage))::closeAndWait);
+            member.keep(
+                    Daemon.start(
+                                    "health-member",
+                                    Set.of(IOException.class),
+                                    () -> runMember(
+                                            folder, state.grant(), options.file("--state"), fence, needsStorage))
+                            ::closeAndWait);
             if (options.text("--kvm") != null) {
                 member.keep(KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"))::closeAndWait);
             }
             life.untilSignalled();
         }
+    }
+
+    /** The storage service waits for this folder. It has its own loop, so that a full disk does not interrupt the heartbeats. */
+    static Daemon keepStorageFolder(Path folder, AtomicBoolean isNeeded) {
+        return Daemon.start("storage-folder", Set.of(IOException.class), () -> {
+            if (isNeeded.get() && !Files.isDirectory(folder)) {
+                AtomicFile.makeFolder(folder);
+            }
+            return STORAGE_INTERVAL;
+        });
     }
 
     private static Duration renew(NodeFolder folder, SigningKey nodeKey, ApiBalancer balancer) throws IOException {
@@ -131,7 +147,7 @@ final class NodeProgram implements Program {
 
     /** Fails until the mesh address exists. Heartbeats continue while the API client is replaced for a new certificate. */
     private static Duration runMember(
-            NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence, Optional<Path> storage)
+            NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence, AtomicBoolean needsStorage)
             throws IOException, InterruptedException {
         try (MemberLoop member = new MemberLoop(
                 grant.name(),
@@ -143,14 +159,11 @@ final class NodeProgram implements Program {
                 String certificate = Files.readString(folder.clientCertificate());
                 try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig())) {
                     api.followHealth(member::follow);
-                    BlockingQueue<Path> wanted = new ArrayBlockingQueue<>(1);
-                    storage.filter(Files::notExists)
-                            .ifPresent(data -> api.followStorageWakeup(() -> wanted.offer(data)));
+                    if (!needsStorage.get()) {
+                        api.followStorageWakeup(() -> needsStorage.set(true));
+                    }
                     while (certificate.equals(Files.readString(folder.clientCertificate()))) {
-                        Path data = wanted.poll(RELOAD_INTERVAL.toSeconds(), TimeUnit.SECONDS);
-                        if (data != null) {
-                            AtomicFile.makeFolder(data); // The storage service waits for it.
-                        }
+                        Thread.sleep(RELOAD_INTERVAL);
                     }
                 }
             }
