@@ -28,10 +28,6 @@ final class ContainerdProgram implements Program {
 
     private static final String CONFIG = "containerd.toml";
 
-    private interface Writer {
-        void write(Path config) throws IOException;
-    }
-
     /** Where containerd reads how pods are connected, which the node's agent writes. */
     static Path networks(ZoneFolder folder, String node) {
         return folder.node(node).resolve("cni");
@@ -50,10 +46,14 @@ final class ContainerdProgram implements Program {
     @Override
     public List<ProcessDefinition> processes(Placement place) {
         return switch (place) {
-            case Placement.LocalNode node ->
-                List.of(definition(node.nameOf(name()), node.home().resolve(CONFIG), file -> writeFiles(node, file)));
-            case Placement.EnrolledNode node ->
-                List.of(definition(name(), node.paths().node().path().resolve(CONFIG), file -> writeFiles(node, file)));
+            case Placement.LocalNode node -> {
+                Path config = node.home().resolve(CONFIG);
+                yield List.of(definition(node.nameOf(name()), config, () -> writeFiles(node, config)));
+            }
+            case Placement.EnrolledNode node -> {
+                Path config = node.paths().node().path().resolve(CONFIG);
+                yield List.of(definition(name(), config, () -> writeFiles(node, config)));
+            }
             case Placement.Control _ -> List.of();
         };
     }
@@ -64,7 +64,7 @@ final class ContainerdProgram implements Program {
         NodeContainers.stopAll(site.folder(), site.zone().nodeNames(), longest);
     }
 
-    private static ProcessDefinition definition(String name, Path config, Writer files) {
+    private static ProcessDefinition definition(String name, Path config, ProcessDefinition.Step files) {
         return ProcessDefinition.of(
                         name,
                         () -> Service.of(
@@ -75,7 +75,7 @@ final class ContainerdProgram implements Program {
                                         "Delegate=yes",
                                         "TasksMax=infinity",
                                         "OOMScoreAdjust=-999"))
-                .configuredBy(config, () -> files.write(config))
+                .configuredBy(config, files)
                 .startingWithMesh();
     }
 

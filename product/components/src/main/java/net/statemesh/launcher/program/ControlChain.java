@@ -54,7 +54,7 @@ record ControlChain(ControlMachine machine) {
         return machine.home(NAME).resolve(VALIDATOR.name());
     }
 
-    void writeFiles() throws IOException {
+    private void writeFiles() throws IOException {
         ZoneFolder folder = machine.folder();
         Path home = Files.createDirectories(home());
         OwnChain chain = new OwnChain(folder);

@@ -119,7 +119,7 @@ final class ComponentThread {
     /** Before an upgrade, the component may have had a process of its own. */
     private void terminateOtherProcess() {
         try {
-            ComponentRecord.read(folder, name)
+            ComponentRecord.stored(folder, name)
                     .filter(record -> record.sharedProcess() == null && record.isAlive())
                     .ifPresent(record -> Termination.end(record.process(), GRACE_MILLIS));
         } catch (IOException e) {

@@ -63,9 +63,10 @@ public enum SharedProcess {
             try (RoleLife life = new RoleLife();
                     ComponentThreads threads = new ComponentThreads(
                             options.file("--config"), options.required("--name"), roles, Clock.systemUTC())) {
-                boolean continues = true;
-                while (continues) {
-                    continues = threads.reconcile() && !life.isSignalledWithin(ComponentThreads.INTERVAL);
+                while (threads.reconcile()) {
+                    if (life.isSignalledWithin(ComponentThreads.INTERVAL)) {
+                        return;
+                    }
                 }
             }
         });
