@@ -47,7 +47,7 @@ record Bulletin(UUID installation, String authority, Directory directory) {
     static Bulletin first(KubernetesClient client, StorageAuthority authority, Directory directory) throws IOException {
         if (client.persistentVolumes().list().getItems().stream().anyMatch(VolumeNames::isOwn)) {
             throw new IOException(
-                    "the zone has volumes, and its ConfigMap %1$s/%2$s is gone; each node has a copy: kubectl -n %1$s create configmap %2$s --from-file %3$s/%4$s"
+                    "the zone has volumes, and its ConfigMap %1$s/%2$s is gone; each node that runs a storage service has a copy: kubectl -n %1$s create configmap %2$s --from-file %3$s/%4$s"
                             .formatted(
                                     VolumeNames.KEY_NAMESPACE, VolumeNames.DIRECTORY, StoragePlaces.DATA_FOLDER, FILE));
         }
