@@ -2,10 +2,9 @@
 package net.statemesh.api;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import net.statemesh.machine.DnsNames;
+import net.statemesh.machine.Sha256;
 
 /** Builds and checks generated host names: {@code <app>-<id>.<zone>.<domain>}, with RFC 1123 labels. */
 public final class Hostnames {
@@ -57,11 +56,7 @@ public final class Hostnames {
 
     /** Returns the SHA-256 digest from which a stable name is derived. */
     public static byte[] digest(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static boolean isDnsLabel(String label) {

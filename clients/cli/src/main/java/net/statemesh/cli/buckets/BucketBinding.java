@@ -29,7 +29,7 @@ public final class BucketBinding {
             return spec;
         }
         if (values.size() > 1) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "--bucket is given " + values.size() + " times, but the AWS variables can hold only one key.",
                     "refer to the Secret bucket.NAME.KEY of each further bucket in a manifest");
@@ -53,7 +53,7 @@ public final class BucketBinding {
         String[] parts = value.split(":", 2);
         String key = parts.length == 2 ? parts[1] : BucketKey.DEFAULT.name();
         if (!Bucket.isValidName(parts[0]) || !key.matches(BucketKey.NAME_PATTERN)) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     BucketErrors.INVALID,
                     "--bucket is '" + value + "', but must be NAME or NAME:KEY, such as photos or photos:reader.",
                     "statemesh buckets list");

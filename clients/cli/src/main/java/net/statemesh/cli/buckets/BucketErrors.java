@@ -3,7 +3,6 @@ package net.statemesh.cli.buckets;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
-import net.statemesh.api.error.StateMeshException;
 
 /** The error codes of buckets. */
 public final class BucketErrors {
@@ -15,8 +14,4 @@ public final class BucketErrors {
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-BUCKET-006", ErrorKind.TIMEOUT);
 
     private BucketErrors() {}
-
-    static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, next);
-    }
 }

@@ -69,13 +69,13 @@ final class BucketKeys extends BucketVerb {
     int run(ProjectBuckets buckets, Console console) {
         if (Stream.of(shown, created, rotated, revoked).filter(Objects::nonNull).count() > 1
                 || (permission != null && created == null)) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "Give only one of --show, --create, --rotate and --revoke, and --permission only with --create.",
                     "statemesh buckets keys --help");
         }
         if (force && rotated == null && revoked == null) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE, "--force needs --rotate or --revoke.", "statemesh buckets keys --help");
         }
         if (shown != null) {
@@ -94,7 +94,7 @@ final class BucketKeys extends BucketVerb {
 
     private void create(ProjectBuckets buckets, Console console, String key) {
         if (!key.matches(BucketKey.NAME_PATTERN)) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     BucketErrors.INVALID,
                     "--create is '" + key + "', but must have up to 32 characters from a-z, 0-9 and inner hyphens.");
         }
@@ -102,7 +102,7 @@ final class BucketKeys extends BucketVerb {
         change(buckets, bucket -> {
             List<BucketKey> keys = bucket.spec().keys();
             if (bucket.spec().key(key).isPresent() || keys.size() >= BucketSpec.MAX_KEYS) {
-                throw BucketErrors.of(
+                throw new StateMeshException(
                         BucketErrors.CONFLICT,
                         "The bucket '" + name + "' already has "
                                 + (bucket.spec().key(key).isPresent()
@@ -224,7 +224,7 @@ final class BucketKeys extends BucketVerb {
                 : Stream.of(BucketKey.Permission.values())
                         .filter(each -> BucketView.word(each).equals(permission))
                         .findFirst()
-                        .orElseThrow(() -> BucketErrors.of(
+                        .orElseThrow(() -> new StateMeshException(
                                 BucketErrors.INVALID,
                                 "--permission is '" + permission + "', but must be read-only, read-write or admin."));
     }

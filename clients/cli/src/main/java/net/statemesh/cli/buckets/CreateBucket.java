@@ -30,7 +30,7 @@ final class CreateBucket extends BucketVerb {
     @Override
     int run(ProjectBuckets buckets, Console console) {
         if (!Bucket.isValidName(name)) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     BucketErrors.INVALID, "NAME is '" + name + "', but must have " + Bucket.NAME_RULE + ".");
         }
         ObjectNode spec = settings.patch().removeNulls();
@@ -48,7 +48,7 @@ final class CreateBucket extends BucketVerb {
                     List.of("statemesh buckets info " + name, "choose another name"));
         }
         if (existing.isPresent()) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     BucketErrors.CONFLICT,
                     "Project '" + buckets.project() + "' already has a bucket named '" + name + "'.",
                     "statemesh buckets info " + name);

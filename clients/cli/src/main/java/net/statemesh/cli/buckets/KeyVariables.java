@@ -11,6 +11,7 @@ import java.util.Map;
 import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Documents;
@@ -32,7 +33,7 @@ record KeyVariables(Session session, ProjectBuckets buckets) {
     private Map<String, String> read(BucketView bucket, BucketKey key) {
         JsonNode data = buckets.api()
                 .find(ApiPaths.secrets(buckets.project()) + "/" + BucketSecret.name(bucket.name(), key.name()))
-                .orElseThrow(() -> BucketErrors.of(
+                .orElseThrow(() -> new StateMeshException(
                         BucketErrors.FAILED,
                         "The key '" + key.name() + "' has no credentials yet.",
                         "statemesh buckets info " + bucket.name()))

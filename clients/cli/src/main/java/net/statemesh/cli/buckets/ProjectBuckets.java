@@ -116,7 +116,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     static BucketKey key(BucketView bucket, String name) {
         return bucket.spec()
                 .key(name)
-                .orElseThrow(() -> BucketErrors.of(
+                .orElseThrow(() -> new StateMeshException(
                         BucketErrors.NOT_FOUND,
                         "The bucket '" + bucket.name() + "' has no key '" + name + "'.",
                         "statemesh buckets keys " + bucket.name()));

@@ -2,6 +2,7 @@
 package net.statemesh.cli.buckets;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.volumes.TypedSize;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ final class SettingFlags {
 
     private static Long count(String text) {
         if (!text.matches("[1-9][0-9]{0,14}")) {
-            throw BucketErrors.of(
+            throw new StateMeshException(
                     BucketErrors.INVALID,
                     "--max-objects is '" + text + "', but must be a positive whole number, or none.");
         }

@@ -3,6 +3,7 @@ package net.statemesh.cli.buckets;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
@@ -25,12 +26,12 @@ final class UpdateBucket extends BucketVerb {
     int run(ProjectBuckets buckets, Console console) {
         ObjectNode patch = settings.patch();
         if (patch.isEmpty()) {
-            throw BucketErrors.of(CliErrors.USAGE, "No setting was given.", "statemesh buckets update --help");
+            throw new StateMeshException(CliErrors.USAGE, "No setting was given.", "statemesh buckets update --help");
         }
         BucketView changed = buckets.change(name, (current, spec) -> {
             boolean setsQuota = patch.hasNonNull("quota") || patch.hasNonNull("maxObjects");
             if (setsQuota && current.status().backend() == BucketStatus.Backend.EXTERNAL) {
-                throw BucketErrors.of(
+                throw new StateMeshException(
                         BucketErrors.INVALID,
                         "The bucket '" + name
                                 + "' is on an external S3 cluster, where the zone cannot enforce a quota.");

@@ -139,7 +139,7 @@ final class CreateFileSystem extends FilesVerb {
             ProjectFileSystems fileSystems, Credentials credentials, Map<String, String> keys) {
         if (bucket == null) {
             if (existingObjects || connection.isGiven()) {
-                throw FileSystemErrors.of(
+                throw new StateMeshException(
                         FileSystemErrors.INVALID,
                         "--existing-objects, --ca-bundle and --addressing-style need --bucket.");
             }
@@ -158,7 +158,7 @@ final class CreateFileSystem extends FilesVerb {
         List<Dependent> writers = fileSystems.dependents().ofFolder(name, own == null ? null : own.url());
         if (!writers.isEmpty()) {
             String other = writers.getFirst().name();
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.CONFLICT,
                     "The folder is in use by the file system '" + other
                             + "', and two file systems would delete each other's data.",
@@ -172,7 +172,7 @@ final class CreateFileSystem extends FilesVerb {
         Optional<String> given = credentials.passphrase();
         Optional<String> kept = stored.map(entries -> entries.get(FileSystemNames.PASSPHRASE));
         if (given.isPresent() && kept.isPresent() && !given.get().equals(kept.get())) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.CONFLICT,
                     "The Secret '" + FileSystemNames.keysSecret(name) + "' has another passphrase than "
                             + Credentials.PASSPHRASE + ".",
@@ -180,7 +180,7 @@ final class CreateFileSystem extends FilesVerb {
                     "to give up the data that it protects: statemesh files delete " + name + " --purge");
         }
         if (given.isEmpty() && kept.isEmpty() && (bucket != null || rebuild)) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.INVALID,
                     Credentials.PASSPHRASE + " is not set, and the data in the bucket is encrypted with it.",
                     "export " + Credentials.PASSPHRASE + "=…",
@@ -191,13 +191,13 @@ final class CreateFileSystem extends FilesVerb {
 
     private void checkZoneBucket(boolean hasBucket, boolean hasVolume) {
         if (rebuild && !hasBucket) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.NOT_FOUND,
                     "The project has no bucket of a file system '" + name + "'.",
                     "statemesh files rebuild " + name + " --bucket URL");
         }
         if (!rebuild && hasBucket && !hasVolume) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.CONFLICT,
                     "The project still has the data of a deleted file system '" + name + "'.",
                     "to use it again: statemesh files rebuild " + name,

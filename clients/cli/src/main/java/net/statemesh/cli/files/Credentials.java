@@ -4,6 +4,7 @@ package net.statemesh.cli.files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.volume.BackupAccess;
@@ -21,7 +22,7 @@ record Credentials(Map<String, String> variables) {
     BackupAccess bucket(BucketOptions options, String url, BackupAccess defaults) {
         for (String variable : List.of(FileSystemNames.ACCESS_KEY, FileSystemNames.SECRET_KEY)) {
             if (BucketOptions.value(variables, variable).isEmpty()) {
-                throw FileSystemErrors.of(
+                throw new StateMeshException(
                         FileSystemErrors.INVALID,
                         variable + " is not set, and " + url + " needs a key.",
                         "export " + FileSystemNames.ACCESS_KEY + "=… " + FileSystemNames.SECRET_KEY + "=…");

@@ -3,7 +3,6 @@ package net.statemesh.cli.files;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;
-import net.statemesh.api.error.StateMeshException;
 
 /** The error codes of the {@code files} commands. Lower numbers belong to the file system itself. */
 public final class FileSystemErrors {
@@ -26,8 +25,4 @@ public final class FileSystemErrors {
     public static final ErrorCode UNAVAILABLE = new ErrorCode("SM-FILES-106", ErrorKind.PLATFORM);
 
     private FileSystemErrors() {}
-
-    static StateMeshException of(ErrorCode code, String sentence, String... next) {
-        return new StateMeshException(code, sentence, next);
-    }
 }

@@ -20,7 +20,7 @@ record MetadataService(ProjectFileSystems fileSystems, String name) {
     /** Returns the command's JSON result. */
     JsonNode run(List<String> arguments) {
         if (fileSystems.findReady(name).spec().showsExistingObjects()) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.INVALID,
                     "'" + name + "' shows the existing objects of a bucket, and has no metadata service.");
         }

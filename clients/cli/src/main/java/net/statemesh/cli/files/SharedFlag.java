@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 
 /** {@code deploy --shared}. */
@@ -34,7 +35,7 @@ public final class SharedFlag {
     private static Mounts.Shared parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     CliErrors.USAGE,
                     "--shared is '" + text
                             + "': the accepted value is NAME:PATH or NAME:PATH:ro with a name of a-z, 0-9 and -, as in uploads:/data.",

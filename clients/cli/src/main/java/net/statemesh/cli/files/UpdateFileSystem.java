@@ -48,12 +48,12 @@ final class UpdateFileSystem extends FilesVerb {
         FileSystemSpec spec = sizes.applyTo(before);
         SizeOptions.validate(name, spec);
         if (!keys && (connection.isGiven() || !sizes.isGiven())) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.INVALID,
                     "Give --size, --metadata-size or --keys. --ca-bundle and --addressing-style need --keys.");
         }
         if (spec.metadataSizeOrDefault().compareTo(before.metadataSizeOrDefault()) < 0) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.INVALID,
                     "--metadata-size is " + spec.metadataSize() + ": the accepted value is at least "
                             + before.metadataSizeOrDefault() + ", because a volume cannot shrink.");
@@ -96,7 +96,7 @@ final class UpdateFileSystem extends FilesVerb {
     private FileSystemView replaceKeys(ProjectFileSystems fileSystems, FileSystemSpec spec, ObjectNode change) {
         FileSystemSpec.OwnBucket bucket = spec.bucket();
         if (bucket == null) {
-            throw FileSystemErrors.of(
+            throw new StateMeshException(
                     FileSystemErrors.INVALID, "--keys needs your own bucket, and '" + name + "' uses one of the zone.");
         }
         Map<String, String> stored =

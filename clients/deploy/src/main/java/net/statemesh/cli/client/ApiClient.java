@@ -124,14 +124,7 @@ public final class ApiClient implements AutoCloseable {
 
     /** Like {@link #list}, but returns an empty list if the caller lacks the permission. */
     public List<JsonNode> listIfAllowed(String path) {
-        try {
-            return list(path);
-        } catch (StateMeshException e) {
-            if (e.code().equals(ClientErrors.FORBIDDEN)) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ClientErrors.unlessForbidden(() -> list(path), List.of());
     }
 
     /** Returns a list object with the resourceVersion from which a watch can start. */

@@ -20,6 +20,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.Rbac;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
@@ -309,7 +310,7 @@ public final class Roles {
     }
 
     static PolicyRule rule(String group, String resource, String... verbs) {
-        return rule(group, List.of(resource), List.of(verbs));
+        return Rbac.rule(group, resource, verbs);
     }
 
     static PolicyRule rule(String group, List<String> resources, List<String> verbs) {
@@ -321,6 +322,6 @@ public final class Roles {
     }
 
     static PolicyRule named(PolicyRule rule, String name) {
-        return new PolicyRuleBuilder(rule).withResourceNames(name).build();
+        return Rbac.only(rule, name);
     }
 }

@@ -3,8 +3,6 @@ package net.statemesh.kube.embedded.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -17,6 +15,7 @@ import net.statemesh.kube.embedded.resource.ResourceRegistry;
 import net.statemesh.kube.embedded.resource.ResourceType;
 import net.statemesh.kube.embedded.schema.BuiltinTypes;
 import net.statemesh.kube.embedded.status.ApiException;
+import net.statemesh.machine.Sha256;
 
 /** Builds OpenAPI documents on demand: v3 per group version, and v2 for the whole API. */
 public final class OpenApi {
@@ -157,12 +156,6 @@ public final class OpenApi {
     }
 
     private static String hash(ObjectNode document) {
-        try {
-            return HexFormat.of()
-                    .withUpperCase()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(Json.bytes(document)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java", e);
-        }
+        return HexFormat.of().withUpperCase().formatHex(Sha256.of(Json.bytes(document)));
     }
 }

@@ -4,14 +4,13 @@ package net.statemesh.zone.plan.application;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Priority;
 import net.statemesh.machine.Json;
+import net.statemesh.machine.Sha256;
 
 /**
  * The hash that distinguishes the pods of different specs.
@@ -64,10 +63,6 @@ public final class Revision {
     }
 
     public static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.of(bytes);
     }
 }
