@@ -126,14 +126,15 @@ summarise_classes() {
     }'
 }
 
-# usage: journeys [--engine ENGINE | --zone DIR] [--[no-]faults] [--binaries DIR] [NAME...]
+# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--binaries DIR] [NAME...]
 journeys() {
   local engine='' zone='' faults='' binaries='' selected=() classes='' class results=$root/.build/suites/journeys
   while [ $# -gt 0 ]; do
     case $1 in
       --engine | --zone | --binaries) [ $# -gt 1 ] || fail "$1 needs a value." 1; printf -v "${1#--}" %s "$2"; shift ;;
-      --faults) faults=true ;;
-      --no-faults) faults=false ;;
+      --faults) faults=all ;;
+      --faults=?*) faults=${1#*=} ;;
+      --no-faults) faults=none ;;
       -*) fail "There is no option '$1'. Run ./build help." 1 ;;
       *) selected+=("$1") ;;
     esac
@@ -144,7 +145,7 @@ journeys() {
     [ ${#selected[@]} -gt 0 ] || fail "--zone needs the names of journeys, such as volumes. docs/reference/support-matrix.md lists them." 1
     if [ -d "$zone/nodes/control-1" ]; then engine=kubernetes; else engine=embedded; fi
     properties+=("-Dstatemesh.zone=$(realpath "$zone")")
-    faults=${faults:-false}
+    faults=${faults:-none}
   fi
   case $engine in
     '') classes='RegionJourneysTest KubernetesJourneysTest' ;;
@@ -154,7 +155,7 @@ journeys() {
   esac
   prepare_journeys
   [ "$engine" = embedded ] || use_binaries "$binaries"
-  properties+=("-Dstatemesh.faults=${faults:-true}" "-Dstatemesh.journeys=$(IFS=,; echo "${selected[*]}")")
+  properties+=("-Dstatemesh.faults=${faults:-all}" "-Dstatemesh.journeys=$(IFS=,; echo "${selected[*]}")")
   compile_tests -pl acceptance -am || return
   classes=$(for class in $classes; do echo "tests/acceptance net.statemesh.acceptance.journeys.$class"; done)
   while read -r _ class; do

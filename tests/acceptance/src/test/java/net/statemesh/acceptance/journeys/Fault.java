@@ -2,6 +2,7 @@
 package net.statemesh.acceptance.journeys;
 
 import java.util.List;
+import java.util.Locale;
 
 /** What happens to the zone after the journeys have left their data. Every journey is verified after each fault. */
 enum Fault {
@@ -54,4 +55,9 @@ enum Fault {
     };
 
     abstract void inject(Setup setup);
+
+    /** Returns the name that {@code ./build journeys} accepts. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

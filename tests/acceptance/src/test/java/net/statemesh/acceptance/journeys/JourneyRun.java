@@ -16,13 +16,14 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Performs the journeys on one setup, injects each fault and verifies them again, and then lets them finish.
  *
  * <p>{@code ./build journeys} sets three system properties. {@code statemesh.journeys} selects journeys, {@code statemesh.zone} names the
- * folder of a running zone, and {@code statemesh.faults=false} leaves out the faults.
+ * folder of a running zone, and {@code statemesh.faults} selects faults.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class JourneyRun {
     private final Engine engine;
     private final String[] options;
+    private final FaultSelection faults = FaultSelection.parse(System.getProperty("statemesh.faults", "all"));
     private Setup setup;
     private Journeys journeys;
 
@@ -64,7 +65,7 @@ abstract class JourneyRun {
     @TestFactory
     @Order(2)
     final Stream<DynamicTest> jvmKills() {
-        return hasFaults() ? journeys.killEachJvm() : Stream.empty();
+        return faults.includesJvmKills() ? journeys.killEachJvm() : Stream.empty();
     }
 
     @TestFactory
@@ -99,10 +100,6 @@ abstract class JourneyRun {
     }
 
     private Stream<DynamicTest> after(Fault fault) throws Throwable {
-        return hasFaults() && !journeys.isEmpty() ? journeys.verifyAfter(fault) : Stream.empty();
-    }
-
-    private static boolean hasFaults() {
-        return Boolean.parseBoolean(System.getProperty("statemesh.faults", "true"));
+        return faults.includes(fault) && !journeys.isEmpty() ? journeys.verifyAfter(fault) : Stream.empty();
     }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,7 +62,7 @@ final class Journeys implements AutoCloseable {
     }
 
     Stream<DynamicTest> verifyAfter(Fault fault) throws Throwable {
-        String name = fault.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String name = fault.id().replace('-', ' ');
         remaining().forEach(capability -> all.get(capability).prepareFor(fault));
         timed("the " + name + " is injected", () -> fault.inject(setup));
         return verifyAfter(name);
