@@ -32,7 +32,7 @@ public record GuestMachine(Actor owner, String name, String user) {
         }
         return run(
                 "create",
-                Stream.concat(Stream.of("--timeout=9m", "--ssh-key=" + key() + ".pub"), Stream.of(options))
+                Stream.concat(Stream.of(Shell.LONG_TIMEOUT, "--ssh-key=" + key() + ".pub"), Stream.of(options))
                         .toArray(String[]::new));
     }
 

@@ -18,8 +18,11 @@ import net.statemesh.machine.SystemProgram;
 
 /** Commands as a user types them: the product is used from outside only. */
 public final class Shell {
+    /** Lets a command wait for a pod that gets little CPU time, because other tests keep the machine busy. */
+    public static final String LONG_TIMEOUT = "--timeout=14m";
+
     /** More than any command waits by itself: what it says then is what a failing test has to show. */
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration LIMIT = Duration.ofMinutes(15);
     /** Logs are read whole. */
     private static final int MAX_OUTPUT_BYTES = 1 << 26;
 

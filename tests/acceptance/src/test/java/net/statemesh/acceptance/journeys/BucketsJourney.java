@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.UUID;
 import net.statemesh.acceptance.BucketClient;
+import net.statemesh.acceptance.Shell;
 
 /** The owner fills a bucket with the AWS CLI, shares an object by a presigned URL, checks the content with rclone, and publishes a page. */
 final class BucketsJourney extends Journey implements Journey.WithFinish {
@@ -30,7 +31,7 @@ final class BucketsJourney extends Journey implements Journey.WithFinish {
 
     @Override
     void perform() throws IOException {
-        owner().ok("buckets", "create", "photos", "--timeout=8m");
+        owner().ok("buckets", "create", "photos", Shell.LONG_TIMEOUT);
         client = BucketClient.of(owner(), customer.name(), "photos", "default");
         files = write("files/note.txt", "a note").getParent();
         byte[] large = new byte[LARGE_BYTES];

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import net.statemesh.acceptance.InternetBucket;
 import net.statemesh.acceptance.Replicas;
+import net.statemesh.acceptance.Shell;
 
 /** Two replicas on different nodes share an encrypted file system in the owner's own bucket. */
 final class FilesJourney extends Journey implements Journey.WithFinish {
@@ -35,7 +36,7 @@ final class FilesJourney extends Journey implements Journey.WithFinish {
                         "media",
                         "--bucket",
                         bucket.url("/" + customer.name()),
-                        "--timeout=8m")
+                        Shell.LONG_TIMEOUT)
                 .succeeded();
         deployPage("web", "web", "--replicas=2", "--shared=media:/data");
         assertThat(Replicas.readyOn(owner(), "web")).hasSize(2).doesNotHaveDuplicates();

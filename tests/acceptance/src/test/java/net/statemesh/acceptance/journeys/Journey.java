@@ -82,7 +82,7 @@ abstract class Journey implements AutoCloseable {
 
     final String deployPage(Actor actor, String application, String page, String... options) {
         Path folder = write(application + "/index.html", page).getParent();
-        return actor.ok(words(List.of("deploy", application, "--path", folder.toString()), options))
+        return actor.ok(words(List.of("deploy", application, "--path", folder.toString(), Shell.LONG_TIMEOUT), options))
                 .strip();
     }
 

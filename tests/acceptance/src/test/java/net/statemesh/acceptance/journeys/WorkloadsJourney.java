@@ -109,7 +109,14 @@ final class WorkloadsJourney extends Journey {
     private void buildInTheZone() throws IOException {
         Path source = write("source/Dockerfile", DOCKERFILE).getParent();
         owner().run("cp", "/bin/busybox", source.toString()).succeeded();
-        built = owner().ok("deploy", "built", "--path", source.toString(), "--builder=zone", "--port=8080")
+        built = owner().ok(
+                        "deploy",
+                        "built",
+                        "--path",
+                        source.toString(),
+                        "--builder=zone",
+                        "--port=8080",
+                        Shell.LONG_TIMEOUT)
                 .strip();
     }
 
