@@ -70,7 +70,7 @@ enum Capability {
     }
 
     /**
-     * Upstream Kubernetes is the product, so a full run has every available journey there. To fit into CI, the embedded engine repeats
+     * Upstream Kubernetes is the product, so a full run has every available journey there. To save time, the embedded engine repeats
      * only those that use its own API server, node agent or meters.
      */
     private boolean isInFullRunOn(Engine engine) {
