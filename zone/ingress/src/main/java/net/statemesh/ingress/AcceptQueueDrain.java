@@ -3,8 +3,12 @@ package net.statemesh.ingress;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.unix.RawUnixChannelOption;
+import io.netty.util.concurrent.Promise;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -12,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +42,6 @@ final class AcceptQueueDrain {
     };
 
     private static final long UNDER_WAY_MILLIS = 100;
-    private static final int TURNS = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(AcceptQueueDrain.class);
 
@@ -64,9 +68,30 @@ final class AcceptQueueDrain {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        for (int turn = 0; turn < TURNS; turn++) { // each loop iteration accepts queued connections
-            held.forEach(listener -> listener.eventLoop().submit(() -> {}).awaitUninterruptibly());
+        held.forEach(AcceptQueueDrain::acceptQueued);
+    }
+
+    /** Lets the event loop poll until it accepts nothing more. One poll may accept only a single connection. */
+    private static void acceptQueued(Channel listener) {
+        AtomicBoolean accepted = new AtomicBoolean(true);
+        listener.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object connection) {
+                accepted.set(true);
+                context.fireChannelRead(connection);
+            }
+        });
+        awaitPoll(listener.eventLoop()); // The handler above sees every poll after this one.
+        for (int polls = 0; polls <= Listeners.BACKLOG && accepted.getAndSet(false); polls++) {
+            awaitPoll(listener.eventLoop());
         }
+    }
+
+    /** A submitted task can run before the loop's next poll, whereas a task that the loop schedules runs after it. */
+    private static void awaitPoll(EventLoop loop) {
+        Promise<Boolean> polled = loop.newPromise();
+        loop.execute(() -> loop.schedule(() -> {}, 0, TimeUnit.SECONDS).addListener(_ -> polled.setSuccess(true)));
+        polled.awaitUninterruptibly();
     }
 
     private static void dropSyn(Channel listener) {

@@ -27,7 +27,7 @@ import net.statemesh.ingress.proxy.FrontInitializer;
  * {@link #answerFrom}.
  */
 final class Listeners {
-    private static final int BACKLOG = 4096;
+    static final int BACKLOG = 4096;
 
     private final EventLoopGroup group;
     private final Class<? extends ServerChannel> type;
