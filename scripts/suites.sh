@@ -66,7 +66,7 @@ suite() {
   classes=$(suite_classes "$tags" "$@") || return
   [ -n "$resume" ] || [ $# -gt 0 ] || rm -rf "$results"
   [[ $classes != *UpgradeTest* ]] || use_release
-  [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* ]] || use_machine_image
+  [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* && $classes != *PackageUpgradeTest* ]] || use_machine_image
   while read -r folder class; do
     count=$((count + 1))
     [ -z "$resume" ] || ! has_passed "$results/$class" || continue

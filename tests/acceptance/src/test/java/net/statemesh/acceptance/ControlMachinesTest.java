@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static net.statemesh.acceptance.BareZone.CREATE;
+import static net.statemesh.acceptance.BareZone.NODE_JOIN;
+import static net.statemesh.acceptance.BareZone.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,9 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows a zone through the loss of one control machine, of its control plane, and of all control machines. */
 @Tag("machines")
 class ControlMachinesTest {
-    private static final String CREATE =
-            "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"
-                    + BareMachines.BINARIES;
     private static final String JOIN =
             "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";
     private static final String RESTORE = "statemesh zone restore /srv/zone.age" + BareMachines.BINARIES;
@@ -26,16 +26,16 @@ class ControlMachinesTest {
     private static final String CONTROL_PLANE =
             " statemesh-{etcd,kube-apiserver,kube-controller-manager,zone-master,zone-storage,enrollment,registry,chain}";
     private static final String SECRET = "kubectl create secret generic kept --from-literal=key=plaintext-marker";
-    private static final String NODE_JOIN =
-            "statemesh node join /srv/$HOSTNAME.invitation --operator-key /srv/$HOSTNAME.key" + BareMachines.BINARIES;
     private static final String PAYEE = "0x" + "12".repeat(20);
     private static final List<Integer> NODES = List.of(5, 6);
 
     private BareMachines machines;
+    private BareZone zone;
 
     @BeforeEach
     void connect(@TempDir Path work) throws IOException {
         machines = new BareMachines(work);
+        zone = new BareZone(machines);
     }
 
     @AfterEach
@@ -61,7 +61,7 @@ class ControlMachinesTest {
     @Timeout(3600)
     void zoneSurvivesTheLossOfItsMachines() throws IOException {
         createThreeControlMachinesAndTwoNodes();
-        deploy(1, "statemesh", "notes", " --volume data:/data:512Mi");
+        zone.deploy(1, "statemesh", "notes", " --volume data:/data:512Mi");
         deploysContinueWithoutTheFirstMachine();
         anotherMachineTakesOverTheChain();
         machines.run(2, "statemesh zone backup /srv/zone.age");
@@ -105,7 +105,7 @@ class ControlMachinesTest {
     }
 
     private void nodeJoinNamesAWrongClockAndResumesAfterAPowerCut() throws IOException {
-        invite(5);
+        zone.invite(5);
         machines.refuses(
                 5,
                 "FAKETIME_FORCE_MONOTONIC_FIX=0 faketime --exclude-monotonic -f +1h " + NODE_JOIN,
@@ -180,17 +180,9 @@ class ControlMachinesTest {
             machines.run(control, JOIN + control);
         }
         for (int node : NODES) {
-            invite(node);
+            zone.invite(node);
         }
         NODES.parallelStream().forEach(node -> machines.run(node, NODE_JOIN));
-    }
-
-    private void invite(int node) throws IOException {
-        machines.powerOn(node, "node-" + node, "node-" + node);
-        machines.run(1, "statemesh zone invite /srv/node-%1$d.invitation --name node-%1$d".formatted(node));
-        machines.run(
-                1,
-                "statemesh chain send $(statemesh chain keys new /srv/node-%d.key --unencrypted) 100".formatted(node));
     }
 
     private void deploysContinueWithoutTheFirstMachine() throws IOException {
@@ -210,7 +202,7 @@ class ControlMachinesTest {
         machines.eventually(
                 3,
                 "statemesh login --data /root/alice </srv/alice; kubectl --kubeconfig /root/alice/kubeconfig get pods");
-        deploy(3, "statemesh --data /root/alice", "web", " --project shop");
+        zone.deploy(3, "statemesh --data /root/alice", "web", " --project shop");
     }
 
     private void anotherMachineTakesOverTheChain() {
@@ -278,23 +270,6 @@ class ControlMachinesTest {
         machines.eventually(
                 1,
                 "statemesh host logs zone-maintenance --tail 1000 | grep certificates-renewed; statemesh host status; kubectl get secret kept");
-    }
-
-    /** Deploys a page that shows the application's name, and waits until the machine's router serves it. */
-    private void deploy(int control, String cli, String name, String options) {
-        machines.run(
-                control,
-                "mkdir -p /srv/%1$s; echo %1$s >/srv/%1$s/index.html; %2$s deploy %1$s --path /srv/%1$s --no-wait%3$s"
-                        .formatted(name, cli, options));
-        machines.eventually(
-                control,
-                "kubectl get applications -A --field-selector metadata.name=%1$s -o jsonpath={.items[0].status.urls[0]} >/srv/%1$s.url; %2$s"
-                        .formatted(name, request(control, name)));
-    }
-
-    private static String request(int router, String name) {
-        return "curl -fsS -m 20 --cacert /var/lib/statemesh/zone/ca.crt --connect-to ::192.0.2.%1$d: $(</srv/%2$s.url) | grep -x %2$s"
-                .formatted(router, name);
     }
 
     private void pay(int control) {
