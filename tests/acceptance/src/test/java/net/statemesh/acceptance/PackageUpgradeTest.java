@@ -32,11 +32,7 @@ class PackageUpgradeTest {
     @BeforeEach
     void buildPackages(@TempDir Path work) throws IOException {
         Path files = Files.createDirectories(work.resolve("files"));
-        String release = System.getProperty("statemesh.release");
-        assertThat(release)
-                .as("the property statemesh.release, which ./build sets")
-                .isNotNull();
-        buildPackage(release, EARLIER, files);
+        buildPackage(Shell.release().toString(), EARLIER, files);
         buildPackage(Shell.statemesh(), CURRENT, files);
         machines = new BareMachines(work);
     }

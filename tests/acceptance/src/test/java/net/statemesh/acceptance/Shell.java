@@ -71,6 +71,15 @@ public final class Shell {
         return Path.of(System.getProperty("statemesh.root", "."), "statemesh").toString();
     }
 
+    /** Returns the {@code statemesh} script in a packaged checkout of the last release. */
+    public static Path release() {
+        String program = System.getProperty("statemesh.release");
+        assertThat(program)
+                .as("the property statemesh.release, which ./build sets")
+                .isNotNull();
+        return Path.of(program);
+    }
+
     public Result run(String... command) {
         return run(List.of(command));
     }

@@ -4,7 +4,6 @@ package net.statemesh.acceptance.journeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -45,7 +44,7 @@ abstract class UpgradeRun {
 
     @BeforeAll
     final void startTheRelease() throws Throwable {
-        setup.zone().useProgram(release().toString());
+        setup.zone().useProgram(Shell.release().toString());
         setup.up();
         journeys.prepare();
     }
@@ -136,14 +135,6 @@ abstract class UpgradeRun {
     }
 
     private boolean isOfTheRelease(String command) {
-        return command.contains(release().getParent().toString());
-    }
-
-    private static Path release() {
-        String program = System.getProperty("statemesh.release");
-        assertThat(program)
-                .as("the property statemesh.release, which ./build sets")
-                .isNotNull();
-        return Path.of(program);
+        return command.contains(Shell.release().getParent().toString());
     }
 }
