@@ -56,6 +56,14 @@ enum Capability {
         return components;
     }
 
+    /**
+     * A system call fails if its mount does not open within two minutes. A mount's daemon is a new JVM that derives a key from the
+     * passphrase, and beside two other journeys its share of two CPUs is too small for that.
+     */
+    boolean isPerformedAlone() {
+        return this == FILES;
+    }
+
     Journey journey(Customer customer) {
         return journey.apply(customer);
     }

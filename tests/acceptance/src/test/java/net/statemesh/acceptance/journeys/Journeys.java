@@ -43,8 +43,19 @@ final class Journeys implements AutoCloseable {
         });
     }
 
+    /** JUnit finishes a test on the same thread before it takes the next one, so such tests run alone if they come first. */
     Stream<DynamicTest> perform() {
-        return stage("is performed", ExecutionMode.CONCURRENT, journey -> {
+        Stream<DynamicTest> alone = remaining()
+                .filter(Capability::isPerformedAlone)
+                .map(capability -> perform(capability, ExecutionMode.SAME_THREAD));
+        Stream<DynamicTest> together = remaining()
+                .filter(capability -> !capability.isPerformedAlone())
+                .map(capability -> perform(capability, ExecutionMode.CONCURRENT));
+        return Stream.concat(alone, together);
+    }
+
+    private DynamicTest perform(Capability capability, ExecutionMode mode) {
+        return test(capability, "is performed", mode, journey -> {
             journey.perform();
             journey.verify();
         });
@@ -69,7 +80,8 @@ final class Journeys implements AutoCloseable {
     }
 
     Stream<DynamicTest> verifyAfter(String event) {
-        return stage("is verified after the " + event, ExecutionMode.CONCURRENT, Journey::verify);
+        String stage = "is verified after the " + event;
+        return remaining().map(capability -> test(capability, stage, ExecutionMode.CONCURRENT, Journey::verify));
     }
 
     Stream<DynamicTest> finish() {
@@ -80,10 +92,6 @@ final class Journeys implements AutoCloseable {
                         "is finished",
                         ExecutionMode.SAME_THREAD,
                         journey -> ((Journey.WithFinish) journey).finish()));
-    }
-
-    private Stream<DynamicTest> stage(String stage, ExecutionMode mode, ThrowingConsumer<Journey> step) {
-        return remaining().map(capability -> test(capability, stage, mode, step));
     }
 
     private Stream<Capability> remaining() {
