@@ -58,4 +58,33 @@ class ZoneLogsTest {
             assertThat(opened.crashes(Set.of())).singleElement().asString().contains("validator-1.log", "SIGSEGV");
         }
     }
+
+    @Test
+    void postgresMayRefuseToStartOnlyAfterTheTestHasKilledIt() throws IOException {
+        Files.writeString(logs.resolve("supervisor.log"), """
+                component=postgres event=adopted pid=10
+                component=postgres event=ended reason="unknown"
+                component=postgres event=started pid=11
+                component=postgres event=ended reason="locked"
+                component=postgres event=started pid=12
+                component=postgres event=ended reason="backends"
+                component=postgres event=started pid=13
+                component=postgres event=ended reason="full disk"
+                component=postgres event=started pid=14
+                component=postgres event=ended reason="locked again"
+                """);
+        Files.writeString(logs.resolve("postgres.log"), """
+                [11] FATAL:  lock file "postmaster.pid" already exists
+                [12] FATAL:  pre-existing shared memory block (key 5, ID 6) is still in use
+                [13] FATAL:  could not write lock file "postmaster.pid": No space left on device
+                [14] FATAL:  lock file "postmaster.pid" already exists
+                """);
+
+        try (ZoneLogs opened = new ZoneLogs(logs)) {
+            assertThat(opened.crashes(Set.of(10L)))
+                    .containsExactly(
+                            "supervisor.log: component=postgres event=ended reason=\"full disk\"",
+                            "supervisor.log: component=postgres event=ended reason=\"locked again\"");
+        }
+    }
 }

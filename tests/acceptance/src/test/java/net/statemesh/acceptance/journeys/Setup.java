@@ -2,13 +2,11 @@
 package net.statemesh.acceptance.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -174,35 +172,10 @@ final class Setup implements AutoCloseable {
                         record -> record,
                         record -> Shell.json(record).path("pid").asLong()));
         assertThat(killed).as("processes of %s", components).isNotEmpty();
-        Long postgres = killed.get(zone.folder().resolve("run/postgres.json"));
-        if (postgres != null) {
-            killBackends(postgres);
-        }
         Set.copyOf(killed.values())
                 .forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
         Journey.eventually(() -> killed.forEach((record, pid) ->
                 assertThat(Shell.json(record).path("pid").asLong()).isPositive().isNotEqualTo(pid)));
-    }
-
-    /**
-     * PostgreSQL refuses to start while a backend of a killed server still uses the shared memory, and that exit would count as a crash. The
-     * stopped server can neither replace nor reap its backends, so they remain as zombies, which have no memory.
-     */
-    private void killBackends(long server) {
-        admin().run("kill", "-STOP", Long.toString(server)).succeeded();
-        awaitState(server, "T");
-        for (ProcessHandle backend :
-                ProcessHandle.of(server).orElseThrow().children().toList()) {
-            backend.destroyForcibly();
-            awaitState(backend.pid(), "Z");
-        }
-    }
-
-    private static void awaitState(long pid, String state) {
-        await().pollInterval(Duration.ofMillis(10))
-                .untilAsserted(() -> assertThat(Path.of("/proc/" + pid + "/status"))
-                        .content()
-                        .contains("State:\t" + state));
     }
 
     /**
