@@ -32,9 +32,9 @@ abstract contract Fixture is Test {
         token.approve(address(vault), type(uint256).max);
     }
 
-    /// @dev The script `mutate` sets VAULT to a build without one guard.
+    /// @dev The script `mutate` sets MUTANT to a build without one guard.
     function newVault(Committee.Policy memory rules, address asset) public returns (Vault) {
-        return Vault(deploy(vm.envOr("VAULT", string.concat(ARTIFACTS, "Vault.json")), abi.encode(this, HOME, rules, asset)));
+        return Vault(deploy(vm.envOr("MUTANT", string.concat(ARTIFACTS, "Vault.json")), abi.encode(this, HOME, rules, asset)));
     }
 
     function policy(uint256 first, uint256 count, uint8 threshold) internal view returns (Committee.Policy memory rules) {

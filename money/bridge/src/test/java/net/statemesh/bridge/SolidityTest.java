@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,12 +19,12 @@ class SolidityTest {
     private static final Path ROOT = Path.of(System.getProperty("statemesh.root"));
 
     @ParameterizedTest
-    @CsvSource({"payments,contract,Payments,Stablecoin", "bridge,route,Vault,Minter"})
-    void theBytecodeIsThatOfTheSourcesAndPassesForge(
-            String name, String folder, String first, String second, @TempDir Path fresh) throws Exception {
+    @CsvSource({"payments,contract,Payments PaymentsV2 Stablecoin", "bridge,route,Vault Minter"})
+    void theBytecodeIsThatOfTheSourcesAndPassesForge(String name, String folder, String contracts, @TempDir Path fresh)
+            throws Exception {
         Path module = ROOT.resolve("money/" + name);
         run(module + "/src/main/solidity/compile", fresh.toString());
-        for (String contract : List.of(first, second)) {
+        for (String contract : contracts.split(" ", -1)) {
             assertThat(module.resolve("src/main/resources/net/statemesh", name, folder, contract + ".json"))
                     .as("run ./build contracts")
                     .hasSameTextualContentAs(fresh.resolve(contract + ".json"));
@@ -33,9 +32,10 @@ class SolidityTest {
         run("env", "MODULE=money/" + name, ROOT + "/chain/contracts/src/test/solidity/forge", "test");
     }
 
-    @Test
-    void eachIncidentsTestFailsWithoutItsGuard() throws Exception {
-        run(ROOT + "/money/bridge/src/test/solidity/mutate");
+    @ParameterizedTest
+    @CsvSource({"money/bridge,src/main/solidity/Vault", "money/payments,src/main/solidity/v2/PaymentsV2"})
+    void aTestFailsWithoutEachGuard(String module, String contract) throws Exception {
+        run(ROOT + "/chain/contracts/src/test/solidity/mutate", module, contract);
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
