@@ -3,9 +3,7 @@ package net.statemesh.chain.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +23,6 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Parts;
-import net.statemesh.machine.SystemProgram;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.contract.SignedCalls;
@@ -116,15 +113,8 @@ class MoneyRoundTripTest {
     }
 
     private void settleAndClaim(String url, PaymentsContract payments) throws IOException, InterruptedException {
-        Workbench.copy("payments.mjs", folder.resolve("payments.mjs"));
-        Path modules = Files.createDirectory(folder.resolve("node_modules"));
-        Files.createSymbolicLink(
-                modules.resolve("viem"),
-                NpmPackages.CLIENTS.modules().resolve("viem").toAbsolutePath());
-        Files.createSymbolicLink(
-                modules.resolve("@openzeppelin"),
-                NpmPackages.MERKLE.modules().resolve("@openzeppelin").toAbsolutePath());
-        viem(url, Map.of("pot", payments.pot()));
+        MoneyScript viem = MoneyScript.install(folder, "payments.mjs");
+        viem.run(url, Map.of("pot", payments.pot()));
         Leaves leaves;
         try (Settlement zone = Settlement.start(url, payments.pot(), SETTLER, ledger)) {
             await(() -> ledger.available(CUSTOMER.address()) == 6 * DOLLAR);
@@ -141,7 +131,7 @@ class MoneyRoundTripTest {
             await(() -> payments.account(CUSTOMER.address()).withdrawnMicros() > 0);
             leaves = Leaves.parse(zone.handle("GET", "/leaves", "").json());
         }
-        assertThat(viem(url, leaves))
+        assertThat(viem.run(url, leaves))
                 .isEqualTo(payments.lastFinal().orElseThrow().root().toString());
     }
 
@@ -168,17 +158,6 @@ class MoneyRoundTripTest {
                 assertThat(gas).isBetween(21_000L, MAX_WITHDRAWAL_GAS);
             }
         }
-    }
-
-    private String viem(String url, Object document) throws IOException, InterruptedException {
-        ObjectNode input = ((ObjectNode) Json.tree(document)).put("rpc", url).put("key", Account.VIEM.key());
-        SystemProgram.Result result = SystemProgram.of(
-                        List.of("node", folder.resolve("payments.mjs").toString()))
-                .input(input.toString())
-                .limit(Duration.ofMinutes(5))
-                .run();
-        assertThat(result.succeeded()).as(result.output()).isTrue();
-        return result.output().strip();
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
