@@ -5,7 +5,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Fixture, Pots} from "./Fixture.sol";
 
 /// @notice The owner, the settler and the arbiter collude, charge and post arbitrary totals, and are also a customer and an operator. No
-/// customer disputes. The bounds are calculated from what the customers did, and never from the contract's own allowance.
+/// customer disputes. The limits are calculated from what the customers did. Only a withdrawal's minimum uses the contract's
+/// allowance, which the other invariants bound.
 /// forge-config: default.invariant.runs = 32
 /// forge-config: default.invariant.depth = 150
 contract CollusionTest is Fixture {

@@ -42,7 +42,7 @@ async function send(account, functionName, ...args) {
   return receipt;
 }
 
-// Returns when the newest block is this much younger. An idle chain may need a transaction to make a block.
+// Returns when the chain's time has advanced by this many seconds. An idle chain may need a transaction to make a block.
 async function advance(seconds) {
   const target = await now() + BigInt(seconds);
   if (isForced) await client.increaseTime({ seconds });
