@@ -3,14 +3,10 @@ pragma solidity 0.8.37;
 
 import {Exits} from "../../main/solidity/Exits.sol";
 import {Fixture, Pots} from "./Fixture.sol";
+import {Invariants} from "./Invariants.sol";
 
 /// @notice A dishonest settler posts leaves that have nothing to do with the totals that it declares.
-contract SolvencyTest is Fixture {
-    struct Selectors {
-        address target;
-        bytes4[] selectors;
-    }
-
+contract SolvencyTest is Fixture, Invariants {
     struct Leaf {
         address wallet;
         uint8 kind;
@@ -20,18 +16,7 @@ contract SolvencyTest is Fixture {
     Leaf[] private posted;
     bytes32 private newest;
 
-    function targetContracts() external view returns (address[] memory list) {
-        list = new address[](1);
-        list[0] = address(this);
-    }
-
-    function targetSelectors() external view returns (Selectors[] memory list) {
-        list = new Selectors[](1);
-        list[0] = Selectors(address(this), new bytes4[](1));
-        list[0].selectors[0] = this.act.selector;
-    }
-
-    function act(uint256 seed) external {
+    function act(uint256 seed) external override {
         seed = uint256(keccak256(abi.encode(seed, block.timestamp)));
         pass(between(seed >> 8, 1, 40 minutes));
         address wallet = address(uint160(between(seed >> 32, 0xc1, 0xc3)));
@@ -39,8 +24,8 @@ contract SolvencyTest is Fixture {
         uint256 action = seed % 10;
         if (action < 2 || posted.length == 0) payments.deposit(zone, wallet, amount);
         if (action < 4 || posted.length == 0) post(Leaf(wallet, uint8((seed >> 128) % 3), amount * uint64(posted.length + 1) / 2), amount);
-        else if (action == 4) attempt(abi.encodeCall(payments.dispute, (zone, newest, "")));
-        else if (action < 7) attempt(abi.encodeCall(payments.resolve, (zone, newest, action == 5)));
+        else if (action == 4) attempt(address(payments), abi.encodeCall(payments.dispute, (zone, newest, "")));
+        else if (action < 7) attempt(address(payments), abi.encodeCall(payments.resolve, (zone, newest, action == 5)));
         else redeem(posted[(seed >> 128) % posted.length]);
     }
 
@@ -61,7 +46,7 @@ contract SolvencyTest is Fixture {
         }
         pass(7 days);
         for (uint160 i = 0; i < 6; i++) {
-            attempt(abi.encodeCall(payments.exit, (zone, address(0xc1 + i % 3))));
+            attempt(address(payments), abi.encodeCall(payments.exit, (zone, address(0xc1 + i % 3))));
         }
         atMost("reserved", CAP + payments.lastFinal(zone).earned - payments.potOf(zone).claimed, coin.balanceOf(address(payments)));
     }
@@ -70,7 +55,7 @@ contract SolvencyTest is Fixture {
         bytes32 root = pair(leaf(entry.wallet, entry.kind, entry.total), 0);
         uint64 earned = payments.lastFinal(zone).earned + growth / 2;
         uint64 withdrawn = payments.lastFinal(zone).withdrawn + growth / 3;
-        if (attempt(abi.encodeCall(payments.post, (zone, root, uint40(block.timestamp), earned, withdrawn)))) {
+        if (attempt(address(payments), abi.encodeCall(payments.post, (zone, root, uint40(block.timestamp), earned, withdrawn)))) {
             posted.push(entry);
             newest = root;
         }
@@ -79,14 +64,8 @@ contract SolvencyTest is Fixture {
     function redeem(Leaf memory entry) private {
         Exits.Spending[] memory list = new Exits.Spending[](1);
         list[0] = Exits.Spending(entry.wallet, entry.total, proof(0));
-        attempt(abi.encodeCall(payments.claim, (zone, entry.wallet, entry.total, proof(0))));
-        attempt(abi.encodeCall(payments.withdraw, (zone, entry.wallet, entry.total, proof(0))));
-        attempt(abi.encodeCall(payments.proveSpent, (zone, list)));
-    }
-
-    function attempt(bytes memory input) private returns (bool succeeded) {
-        bytes memory output;
-        (succeeded, output) = address(payments).call(input);
-        require(bytes4(output) != bytes4(keccak256("Panic(uint256)")), "arithmetic failed");
+        attempt(address(payments), abi.encodeCall(payments.claim, (zone, entry.wallet, entry.total, proof(0))));
+        attempt(address(payments), abi.encodeCall(payments.withdraw, (zone, entry.wallet, entry.total, proof(0))));
+        attempt(address(payments), abi.encodeCall(payments.proveSpent, (zone, list)));
     }
 }

@@ -9,7 +9,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// @param hasSetLimit whether the wallet has ever set a limit, even one of zero
 /// @param formerLimit the highest limit before a reduction, which sizes the allowance until `formerLimitUntil`
 /// @param requested the amount of the open withdrawal request, which anyone can have paid from `payableAt`
-/// @param charged this and the following fields are lifetime totals
+/// @param charged this and the next three fields are lifetime totals
+/// @param autoClaim the amount from which the wallet asks the zone to claim for it, or zero. The contract does not act on it.
 struct Account {
     uint64 balance;
     uint64 allowance;
@@ -24,6 +25,8 @@ struct Account {
     uint64 charged;
     uint64 refunded;
     uint64 claimed;
+    uint64 withdrawn;
+    uint64 autoClaim;
 }
 
 using Accounting for Account global;
@@ -90,6 +93,7 @@ library Accounting {
         accrue(account);
         amount = account.requested;
         account.requested = 0;
+        account.withdrawn += amount;
         account.balance -= amount; // guard: solvency
         account.allowance = uint64(Math.min(account.allowance, account.balance));
     }

@@ -22,6 +22,7 @@ abstract contract Deposits is Pots, EIP712, Nonces {
 
     bytes32 private constant LIMIT = keccak256("Limit(bytes32 zone,address wallet,uint64 microDollarsPerHour,uint256 nonce,uint256 deadline)");
     bytes32 private constant WITHDRAWAL = keccak256("Withdrawal(bytes32 zone,address wallet,uint64 amount,uint256 nonce,uint256 deadline)");
+    bytes32 private constant AUTO_CLAIM = keccak256("AutoClaim(bytes32 zone,address wallet,uint64 amount,uint256 nonce,uint256 deadline)");
 
     /// @dev Ledgers count in signed 64-bit integers.
     uint64 private constant MAX_AMOUNT = uint64(type(int64).max);
@@ -38,6 +39,7 @@ abstract contract Deposits is Pots, EIP712, Nonces {
     event LimitSet(bytes32 indexed zone, address indexed wallet, uint64 hourlyLimit);
     event WithdrawalRequested(bytes32 indexed zone, address indexed wallet, uint64 amount);
     event Withdrawn(bytes32 indexed zone, address indexed wallet, uint64 amount);
+    event AutoClaimSet(bytes32 indexed zone, address indexed wallet, uint64 amount);
 
     error InvalidWallet(address wallet);
     error InvalidAmount(uint256 amount);
@@ -88,12 +90,21 @@ abstract contract Deposits is Pots, EIP712, Nonces {
     }
 
     /// @notice Lets the settler pay the open request without waiting.
-    /// @param highest is the amount that the settler has seen, because the wallet can raise its request just before this call
-    function release(bytes32 zone, address wallet, uint64 highest) external nonReentrant {
+    /// @param total is the most that the wallet's lifetime withdrawals may reach, because it can make another request just before this call
+    function release(bytes32 zone, address wallet, uint64 total) external nonReentrant {
         settledPot(zone);
-        uint64 requested = accounts[zone][wallet].requested;
-        require(requested <= highest, RequestHasGrown(requested)); // guard: customer
+        Account storage account = accounts[zone][wallet];
+        require(account.withdrawn + account.requested <= total, RequestHasGrown(account.requested)); // guard: customer
         payRequest(zone, wallet);
+    }
+
+    /// @notice Asks the zone to claim for the wallet whenever this amount is due. Zero turns that off.
+    /// @param signature is ignored if the wallet is the sender
+    function setAutoClaim(bytes32 zone, address wallet, uint64 amount, uint256 deadline, bytes calldata signature) external {
+        authorize(AUTO_CLAIM, zone, wallet, amount, deadline, signature);
+        require(amount <= MAX_AMOUNT, InvalidAmount(amount));
+        accounts[zone][wallet].autoClaim = amount;
+        emit AutoClaimSet(zone, wallet, amount);
     }
 
     /// @notice A bridge's minter calls this before it deposits.
@@ -127,6 +138,7 @@ abstract contract Deposits is Pots, EIP712, Nonces {
     function payRequest(bytes32 zone, address wallet) private {
         uint64 amount = accounts[zone][wallet].withdraw();
         require(amount > 0, NoWithdrawalRequested());
+        pots[zone].withdrawn += amount;
         emit Withdrawn(zone, wallet, amount);
         SafeERC20.safeTransfer(token, wallet, amount);
     }

@@ -51,6 +51,7 @@ contract PaymentsV2 is Deposits, Roots, Multicall {
         for (uint256 i = 0; i < charges.length; i++) {
             uint64 amount = accounts[zone][charges[i].wallet].charge(charges[i].total);
             pot.pool += amount;
+            pot.collected += amount;
             if (amount > 0) emit Charged(zone, charges[i].wallet, amount);
         }
     }
@@ -63,6 +64,7 @@ contract PaymentsV2 is Deposits, Roots, Multicall {
             finalRootOf(zone, leaf.wallet, Kind.Refunded, leaf.total, leaf.proof);
             uint64 amount = accounts[zone][leaf.wallet].refund(leaf.total, pot.pool);
             pot.pool -= amount; // guard: solvency
+            pot.collected -= amount;
             if (amount > 0) emit Refunded(zone, leaf.wallet, amount);
         }
     }

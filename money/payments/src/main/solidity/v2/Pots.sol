@@ -16,6 +16,8 @@ abstract contract Pots is ReentrancyGuardTransient {
     /// @param pool what the zone has charged and has not yet paid out. Roots can divide no other money.
     /// @param deposited the sum of all deposits since the pot was opened
     /// @param nextArbiter replaces the arbiter in the terms at `nextArbiterAt`
+    /// @param collected the sum of all charges less refunds. What is not in the pool has been claimed.
+    /// @param withdrawn the sum of all withdrawals
     struct Pot {
         address owner;
         uint32 generation;
@@ -26,6 +28,8 @@ abstract contract Pots is ReentrancyGuardTransient {
         uint64 openedBlock;
         address nextArbiter;
         uint40 nextArbiterAt;
+        uint64 collected;
+        uint64 withdrawn;
     }
 
     /// @notice The dispute window delays every payment to an operator, so it is limited.

@@ -96,7 +96,7 @@ contract BoundsTest is Fixture {
         pass(10 hours);
         charge(alice, 900);
         Entry memory held = finalize(OPERATOR, HELD, 900);
-        payments.post(zone, bytes32("nobody has these leaves"), 0);
+        payments.post(zone, bytes32("nobody has these leaves"), uint40(block.timestamp));
         pass(7 days);
         redeem(held);
         equal("received", coin.balanceOf(OPERATOR), 900);
@@ -150,7 +150,7 @@ contract BoundsTest is Fixture {
         refused(redemption(leaf), Roots.InvalidProof.selector);
 
         charge(alice, 100);
-        payments.post(zone, rootOf(leaf), 0);
+        payments.post(zone, rootOf(leaf), uint40(block.timestamp));
         pass(DISPUTE_WINDOW);
         redeem(leaf);
         equal("received", coin.balanceOf(OPERATOR), 100);
@@ -266,7 +266,7 @@ contract BoundsTest is Fixture {
         refused(redemption(held), PaymentsV2.StillHeld.selector);
         payments.resolve(zone, rootOf(credit), false);
         pass(5 days);
-        payments.post(zone, rootOf(credit), 0);
+        payments.post(zone, rootOf(credit), uint40(block.timestamp));
         pass(7 days - 1);
         refused(redemption(held), PaymentsV2.StillHeld.selector);
 

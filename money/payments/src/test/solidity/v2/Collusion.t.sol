@@ -3,18 +3,14 @@ pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Fixture, Pots} from "./Fixture.sol";
+import {Invariants} from "../Invariants.sol";
 
 /// @notice The owner, the settler and the arbiter collude, charge and post arbitrary totals, and are also a customer and an operator. No
 /// customer disputes. The limits are calculated from what the customers did. Only a withdrawal's minimum uses the contract's
 /// allowance, which the other invariants bound.
 /// forge-config: default.invariant.runs = 32
 /// forge-config: default.invariant.depth = 150
-contract CollusionTest is Fixture {
-    struct Selectors {
-        address target;
-        bytes4[] selectors;
-    }
-
+contract CollusionTest is Fixture, Invariants {
     /// @param permitted the sum of the limit over time, in micro-dollars times seconds per hour
     /// @param exposed the highest limit that may still determine the allowance
     /// @param promised what the open request must pay at least
@@ -49,18 +45,7 @@ contract CollusionTest is Fixture {
         setLimit(address(this), ALL / 2);
     }
 
-    function targetContracts() external view returns (address[] memory list) {
-        list = new address[](1);
-        list[0] = address(this);
-    }
-
-    function targetSelectors() external view returns (Selectors[] memory list) {
-        list = new Selectors[](1);
-        list[0] = Selectors(address(this), new bytes4[](1));
-        list[0].selectors[0] = this.act.selector;
-    }
-
-    function act(uint256 seed) external {
+    function act(uint256 seed) external override {
         seed = uint256(keccak256(abi.encode(seed, block.timestamp)));
         advance(between(seed >> 8, 1, (seed >> 40) % 8 == 0 ? 3 days : 1 hours));
         uint256 index = (seed >> 48) % CUSTOMERS;
@@ -89,6 +74,14 @@ contract CollusionTest is Fixture {
             owed += balanceOf(customers[i].wallet);
         }
         equal("tokens", coin.balanceOf(address(payments)), owed);
+        uint256 claimed = payments.accountOf(zone, address(this)).claimed;
+        uint256 withdrawn = payments.accountOf(zone, address(this)).withdrawn;
+        for (uint256 i = 0; i < CUSTOMERS; i++) {
+            claimed += payments.accountOf(zone, customers[i].wallet).claimed;
+            withdrawn += payments.accountOf(zone, customers[i].wallet).withdrawn;
+        }
+        equal("collected", payments.potOf(zone).collected, pool() + claimed);
+        equal("withdrawn", payments.potOf(zone).withdrawn, withdrawn);
         equal("the other zone's balance", payments.accountOf(otherZone, customers[0].wallet).balance, OTHER_ZONES_MONEY);
     }
 
@@ -125,8 +118,8 @@ contract CollusionTest is Fixture {
         uint64 amount = (seed >> 8) % 2 == 0 ? ALL : uint64(between(seed >> 16, 1, 3_000_000));
         address wallet = (seed >> 48) % 4 == 0 ? address(this) : victim;
         if (action < 3 || posted.length == 0) {
-            Entry memory leaf = entry(wallet, uint8((seed >> 56) % 3), amount);
-            if (attempt(abi.encodeCall(payments.post, (zone, rootOf(leaf), 0)))) posted.push(leaf);
+            Entry memory leaf = entry(wallet, [EARNED, HELD, REFUNDED][(seed >> 56) % 3], amount);
+            if (attempt(address(payments), abi.encodeCall(payments.post, (zone, rootOf(leaf), 0)))) posted.push(leaf);
         } else if (action < 8) {
             charge(wallet, amount);
         } else if (action < 11) {
@@ -134,7 +127,7 @@ contract CollusionTest is Fixture {
         } else if (action == 11) {
             payments.deposit(zone, address(this), amount % 1_000_000 + 1);
             if ((seed >> 56) % 2 == 0) requestWithdrawal(address(this), amount);
-            attempt(abi.encodeCall(payments.release, (zone, address(this), ALL)));
+            attempt(address(payments), abi.encodeCall(payments.release, (zone, address(this), ALL)));
         } else if (action == 12) {
             impersonate(victim, amount, seed >> 56);
         } else if (action == 13) {
@@ -150,20 +143,20 @@ contract CollusionTest is Fixture {
     function impersonate(address victim, uint64 amount, uint256 seed) private {
         (uint8 v, bytes32 r, bytes32 s) = vm.sign(0xbad, bytes32(seed));
         bytes memory signature = abi.encodePacked(r, s, v);
-        attempt(abi.encodeCall(payments.setLimit, (zone, victim, amount / 2, block.timestamp, signature)));
-        attempt(abi.encodeCall(payments.requestWithdrawal, (zone, victim, 0, block.timestamp, signature)));
+        attempt(address(payments), abi.encodeCall(payments.setLimit, (zone, victim, amount / 2, block.timestamp, signature)));
+        attempt(address(payments), abi.encodeCall(payments.requestWithdrawal, (zone, victim, 0, block.timestamp, signature)));
     }
 
     function abuseDisputes(uint256 seed) private {
         bytes32 root = rootOf(posted[posted.length - 1]);
-        if (attempt(abi.encodeCall(payments.dispute, (zone, root, "")))) bonds += BOND;
-        if (seed % 4 < 3 && attempt(abi.encodeCall(payments.resolve, (zone, root, seed % 4 == 0)))) bonds -= BOND;
-        if (attempt(abi.encodeCall(payments.expireDispute, (zone, root)))) bonds -= BOND;
+        if (attempt(address(payments), abi.encodeCall(payments.dispute, (zone, root, "")))) bonds += BOND;
+        if (seed % 4 < 3 && attempt(address(payments), abi.encodeCall(payments.resolve, (zone, root, seed % 4 == 0)))) bonds -= BOND;
+        if (attempt(address(payments), abi.encodeCall(payments.expireDispute, (zone, root)))) bonds -= BOND;
     }
 
     function redeemAll() private {
         for (uint256 i = 0; i < posted.length; i++) {
-            attempt(redemption(posted[i]));
+            attempt(address(payments), redemption(posted[i]));
         }
     }
 
@@ -189,10 +182,10 @@ contract CollusionTest is Fixture {
         if (!customer.isLeaving) return;
         uint256 before = coin.balanceOf(customer.wallet);
         if (isEarly) {
-            attempt(abi.encodeCall(payments.release, (zone, customer.wallet, ALL)));
+            attempt(address(payments), abi.encodeCall(payments.release, (zone, customer.wallet, ALL)));
         } else {
             vm.prank(address(0x57));
-            attempt(abi.encodeCall(payments.withdraw, (zone, customer.wallet)));
+            attempt(address(payments), abi.encodeCall(payments.withdraw, (zone, customer.wallet)));
         }
         if (coin.balanceOf(customer.wallet) - before < customer.promised) brokenPromises++;
         customer.isLeaving = false;
@@ -201,11 +194,5 @@ contract CollusionTest is Fixture {
     function recordLimit(Customer storage customer, uint64 limit) private {
         (customer.limit, customer.limitSetAt) = (limit, block.timestamp);
         if (limit > customer.exposed) customer.exposed = limit;
-    }
-
-    function attempt(bytes memory input) private returns (bool succeeded) {
-        bytes memory output;
-        (succeeded, output) = address(payments).call(input);
-        require(bytes4(output) != bytes4(keccak256("Panic(uint256)")), "arithmetic failed");
     }
 }

@@ -11,8 +11,8 @@ import {Pots} from "../../../main/solidity/v2/Pots.sol";
 /// @notice The test is the owner, the settler and the arbiter of one pot. Each root has one leaf.
 abstract contract Fixture is Test {
     uint8 internal constant EARNED = 0;
-    uint8 internal constant HELD = 1;
-    uint8 internal constant REFUNDED = 2;
+    uint8 internal constant HELD = 3;
+    uint8 internal constant REFUNDED = 4;
     uint64 internal constant BOND = 7;
     uint64 internal constant ALL = type(uint64).max;
     uint32 internal constant DISPUTE_WINDOW = 30 minutes;

@@ -1,8 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {Roots} from "../../../main/solidity/v2/Roots.sol";
-import {Deposits, Fixture, Pots} from "./Fixture.sol";
+import {Deposits, Fixture, PaymentsV2, Pots} from "./Fixture.sol";
+
+/// @notice This token can keep a fee from each transfer, and can block a receiver.
+contract OddToken is ERC20 {
+    uint8 private immutable digits;
+    uint256 private immutable fee;
+    address private blocked;
+
+    constructor(uint8 digits_, uint256 fee_) ERC20("Odd", "ODD") {
+        (digits, fee) = (digits_, fee_);
+        _mint(msg.sender, 1000);
+    }
+
+    function setBlocked(address receiver) external {
+        blocked = receiver;
+    }
+
+    function decimals() public view override returns (uint8) {
+        return digits;
+    }
+
+    function _update(address from, address to, uint256 value) internal override {
+        require(to != blocked, "blocked");
+        super._update(from, to, value - fee);
+    }
+}
 
 /// @notice These tests cover an honest zone, and mistakes that must change nothing.
 contract SettlementTest is Fixture {
@@ -83,6 +109,71 @@ contract SettlementTest is Fixture {
         equal("tokens without the bond", coin.balanceOf(address(payments)), 10_000);
         refused(abi.encodeCall(payments.post, (zone, root, 0)), Roots.RootNotAccepted.selector);
         refused(abi.encodeCall(payments.dispute, (zone, earlier, "")), Roots.RootNotPending.selector);
+    }
+
+    function test_invalidTermsAreRefused() public {
+        Pots.Terms[4] memory invalid = [
+            Pots.Terms(address(0), DISPUTE_WINDOW, BOND),
+            Pots.Terms(ALICE, 0, BOND),
+            Pots.Terms(ALICE, 6 hours + 1, BOND),
+            Pots.Terms(ALICE, DISPUTE_WINDOW, 0)
+        ];
+        for (uint256 i = 0; i < invalid.length; i++) {
+            refused(abi.encodeCall(payments.open, ("second", ALICE, invalid[i])), Pots.InvalidTerms.selector);
+        }
+        refused(abi.encodeCall(payments.open, ("second", address(0), Pots.Terms(ALICE, 1, 1))), Pots.InvalidTerms.selector);
+    }
+
+    function test_tokensWithOtherDecimalsOrAFeeAreRefused() public {
+        OddToken wide = new OddToken(18, 0);
+        vm.expectRevert(abi.encodePacked(PaymentsV2.NotSixDecimals.selector));
+        this.paymentsFor(wide);
+
+        useToken(new OddToken(6, 1));
+        refused(abi.encodeCall(payments.deposit, (zone, ALICE, 10)), Pots.TransferShort.selector);
+    }
+
+    function test_aBlockedChallengerCannotKeepItsDisputeOpen() public {
+        OddToken token = new OddToken(6, 0);
+        useToken(token);
+        payments.post(zone, "root", 0);
+        payments.dispute(zone, "root", "");
+        token.setBlocked(address(this));
+
+        payments.resolve(zone, "root", true);
+        payments.post(zone, "next", 0);
+
+        token.setBlocked(ALICE);
+        payments.collectBonds(address(this));
+        payments.collectBonds(address(this));
+        equal("tokens", token.balanceOf(address(this)), 1000);
+    }
+
+    function test_aReleaseDoesNotPayALaterRequest() public {
+        requestWithdrawal(ALICE, 5_000);
+        pass(23 hours);
+        payments.withdraw(zone, ALICE);
+        requestWithdrawal(ALICE, 5_000);
+        refused(abi.encodeCall(payments.release, (zone, ALICE, 5_000)), Deposits.RequestHasGrown.selector);
+    }
+
+    function test_aPeriodEndIsNeitherInTheFutureNorBeforeTheLastOne() public {
+        bytes32 root = rootOf(finalize(OPERATOR, EARNED, 100));
+        refused(abi.encodeCall(payments.post, (zone, root, 0)), Roots.PeriodEndFell.selector);
+        refused(abi.encodeCall(payments.post, (zone, "next", 0)), Roots.PeriodEndFell.selector);
+        refused(abi.encodeCall(payments.post, (zone, root, uint40(block.timestamp + 301))), Roots.PeriodNotOver.selector);
+        payments.setSettler(zone, address(this), true);
+        payments.post(zone, "next", 0);
+    }
+
+    function useToken(OddToken token) private {
+        payments = paymentsFor(token);
+        token.approve(address(payments), 1000);
+        zone = payments.open("zone", address(this), Pots.Terms(address(this), DISPUTE_WINDOW, BOND));
+    }
+
+    function paymentsFor(OddToken token) public returns (PaymentsV2) {
+        return PaymentsV2(deploy("src/main/resources/net/statemesh/payments/contract/PaymentsV2.json", abi.encode(token)));
     }
 
     function test_unknownPotsInvalidWalletsAndAmountsBeyondALedgerAreRefused() public {
