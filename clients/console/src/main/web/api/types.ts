@@ -48,6 +48,8 @@ export interface Account {
   requiredMicros: bigint;
   monthMicros: bigint;
   limitMicros: bigint | null;
+  /** Null unless the hourly limit of the project's own wallet applies. */
+  walletLimitMicros: bigint | null;
   linkChallenge: string;
 }
 
@@ -63,6 +65,15 @@ export interface WalletSummary {
   claimableMicros: bigint;
   autoClaimMicros: bigint;
   hourlyCapMicros: bigint;
+  potVersion: number;
+  /** What the wallet's projects cost. */
+  hourlyMicros: bigint;
+  /** Null until the wallet has set a limit, and in a first-version pot. */
+  hourlyLimitMicros: bigint | null;
+  /** The most that one signature can withdraw. */
+  withdrawableMicros: bigint;
+  movableMicros: bigint;
+  movingMicros: bigint;
   /** Null if the zone decides disputes itself. */
   arbiter: string | null;
   pot: object;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { request } from "../api/http";
-import type { Account, Bridge } from "../api/types";
+import type { Account, Bridge, WalletSummary } from "../api/types";
+import { defaultLimit } from "../core/funds";
 import { parseDollars, plainDollars } from "../core/money";
 import { Problem } from "../core/problem";
 import { pathOf } from "../core/route";
@@ -19,16 +20,24 @@ export function amountOf(text = ""): string {
 }
 
 /** Fetches the message of a payment, has the wallet sign it, and returns the hash of the transaction that the zone has sent. */
-async function signAndSubmit(signer: Signer, path: string, kind: string, amount: string): Promise<string> {
-  const payment = { kind, wallet: signer.address, amount };
+async function signAndSubmit(signer: Signer, path: string, kind: string, amount: string, hourlyLimit = ""): Promise<string> {
+  const payment = { kind, wallet: signer.address, amount, hourlyLimit };
   const { message, deadline } = await request<{ message: { domain: { chainId: number } }; deadline: number }>("POST", path, payment);
   const add = { chainName: "StateMesh", rpcUrl: `${location.origin}/api/rpc`, symbol: "MESH" };
   const signature = await signer.signTyped({ chainId: message.domain.chainId, add }, message);
   return (await request<{ transaction: string }>("POST", path, { ...payment, deadline, signature })).transaction;
 }
 
-export const pay = (signer: Signer, kind: "deposit" | "withdraw" | "autoClaim", amount: string) =>
+export const pay = (signer: Signer, kind: "withdraw" | "limit" | "autoClaim", amount: string) =>
   signAndSubmit(signer, "/market/payments", kind, amount);
+
+/** Returns the wallet's hourly limit, or the one that a deposit of this amount gives it. */
+export const limitAfter = (summary: WalletSummary, micros: bigint) =>
+  summary.hourlyLimitMicros ?? defaultLimit(micros, summary.hourlyMicros);
+
+/** Deposits from the wallet or from the zone's former pot. The signature also sets the wallet's first limit. */
+export const fund = (signer: Signer, kind: "deposit" | "move", summary: WalletSummary, micros: bigint) =>
+  signAndSubmit(signer, "/market/payments", kind, plainDollars(micros), plainDollars(limitAfter(summary, micros)));
 
 export const claim = (wallet: string) => request<{ paidMicros: bigint }>("POST", "/market/payments", { kind: "claim", wallet });
 

@@ -36,6 +36,12 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
     await customer.inspect("wallet");
   });
 
+  await step("the first deposit has set a limit, which the customer changes", async () => {
+    await customer.figure("Limit").getByText("$0.119").waitFor();
+    await customer.submit("Set limit", { "Dollars per hour": "0.25" });
+    await customer.figure("Limit").getByText("$0.25").waitFor();
+  });
+
   await step("a withdrawal needs the account that owns the balance", async () => {
     const own = wallet.signer;
     wallet.signer = new TestWallet().signer;

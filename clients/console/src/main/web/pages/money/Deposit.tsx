@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { request } from "../../api/http";
 import type { Account, WalletSummary } from "../../api/types";
-import { dollars } from "../../core/money";
+import { dollars, parseDollars } from "../../core/money";
 import { link, pathOf } from "../../core/route";
 import { DialogButton, Form } from "../../ui/actions";
 import { download } from "../../ui/download";
@@ -12,7 +12,7 @@ import { useAction, usePoll, useStore } from "../../ui/hooks";
 import { Facts } from "../../ui/layout";
 import { Name } from "../../ui/values";
 import { chosenWallet, connect } from "../../wallet/choice";
-import { accountPath, amountOf, linkWallet, pay } from "../../wallet/payments";
+import { accountPath, amountOf, fund, limitAfter, linkWallet } from "../../wallet/payments";
 import { WalletChoice } from "./WalletChoice";
 
 export const walletPath = (address: string) => pathOf("market", "wallets", address);
@@ -20,7 +20,11 @@ export const walletPath = (address: string) => pathOf("market", "wallets", addre
 /** What a customer trusts the zone with. It stands before every deposit. */
 export const Terms = ({ summary }: { summary: WalletSummary }) => (
   <small>
-    The zone can charge all of its customers together {dollars(summary.hourlyCapMicros)} per hour at most.{" "}
+    {summary.potVersion === 1 ? (
+      <strong>This zone's pot is of the first version, from which a dishonest zone can take all deposits.</strong>
+    ) : (
+      "The zone can take no more than your hourly limit, and cannot refuse a withdrawal."
+    )}{" "}
     {summary.arbiter ? `${summary.arbiter} decides disputes.` : "It decides disputes itself."} Your deposit goes to the zone's escrow
     account on the chain, which is called its pot.{" "}
     <button type="button" class="link" onClick={() => download("pot.json", JSON.stringify(summary.pot))}>
@@ -29,6 +33,11 @@ export const Terms = ({ summary }: { summary: WalletSummary }) => (
     and keep it: the file identifies that account, so that you can recover your balance if the zone disappears.
   </small>
 );
+
+const limitText = ({ hourlyLimitMicros }: WalletSummary) =>
+  hourlyLimitMicros === null
+    ? "Twice the cost of your projects, and at least the deposit divided over a week. You can change it on the page Wallet."
+    : dollars(hourlyLimitMicros);
 
 interface Props {
   /** The account that must pay. Without it, the account that is selected in the wallet pays. */
@@ -50,8 +59,10 @@ function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
     const amount = amountOf(typed);
     const signer = await connect(address);
     if (linkTo && (await request<Account>("GET", accountPath(linkTo))).wallet !== address) await linkWallet(signer, linkTo);
-    await pay(signer, "deposit", amount);
-    return `Deposited $${amount}. It appears in the balance in a few seconds.`;
+    const [micros, current] = [parseDollars(amount) ?? 0n, await request<WalletSummary>("GET", walletPath(signer.address))];
+    await fund(signer, "deposit", current, micros);
+    const limit = current.potVersion === 1 ? "" : ` The zone can charge at most ${dollars(limitAfter(current, micros))} per hour.`;
+    return `Deposited $${amount}. It appears in the balance in a few seconds.${limit}`;
   }
 
   return (
@@ -67,6 +78,7 @@ function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
                 items={[
                   ["From", <Name value={address} />],
                   ["It holds", dollars(loaded.tokenMicros)],
+                  ["Hourly limit", loaded.potVersion > 1 && limitText(loaded)],
                 ]}
               />
               {loaded.tokenMicros === 0n && (

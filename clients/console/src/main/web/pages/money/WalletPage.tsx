@@ -13,18 +13,19 @@ import { amountOf, pay } from "../../wallet/payments";
 import { BridgeCard } from "./BridgeCard";
 import { DepositButton, walletPath } from "./Deposit";
 import { NoBilling } from "./FundsNotice";
+import { LimitCard } from "./LimitCard";
 import { WalletChoice } from "./WalletChoice";
 
-function Withdraw({ wallet, availableMicros }: WalletSummary) {
+function Withdraw({ wallet, withdrawableMicros }: WalletSummary) {
   async function withdraw(typed = "") {
-    const amount = typed.trim() === "all" ? plainDollars(availableMicros) : amountOf(typed);
+    const amount = typed.trim() === "all" ? plainDollars(withdrawableMicros) : amountOf(typed);
     await pay(await connect(wallet), "withdraw", amount);
     return `Requested $${amount}. The zone pays it when the current billing period is settled.`;
   }
   return (
     <FormButton label="Withdraw" title="Withdraw to your wallet" submit="Sign and withdraw" work={({ amount }) => withdraw(amount)}>
       <WalletChoice />
-      <AmountField hint={`Up to ${dollars(availableMicros)}, or "all". Projects without funds are paused.`} />
+      <AmountField hint={`Up to ${dollars(withdrawableMicros)}, or "all". Projects without funds are paused.`} />
     </FormButton>
   );
 }
@@ -71,6 +72,7 @@ export function WalletPage({ zone, session, transfer }: { zone: Zone; session: S
                 ["Spent", dollars(loaded.spentMicros), "By all projects, in total"],
               ]}
             />
+            {loaded.potVersion > 1 && <LimitCard summary={loaded} />}
             <BridgeCard summary={loaded} transfer={transfer} />
           </>
         )}

@@ -23,11 +23,14 @@ import net.statemesh.billing.escrow.LeavesFolder;
 import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Postings;
+import net.statemesh.evm.type.Address;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.SignedCalls;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.MemoryChain;
+import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.tree.Leaves;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,15 +38,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills and restores a real PostgreSQL server and a real process, which settles with the real contracts. */
 @Tag("acceptance")
+@ParameterizedClass(name = "pot of version {0}")
+@ValueSource(ints = {1, 2})
 class CrashTest {
     private static final int KILLS = Integer.getInteger("statemesh.kills", 100);
     private static final int HOURS_PER_ROUND = 4;
     private static final long HOURLY_MICROS = 1000L * AccountingProcess.PROJECTS.size();
 
     private final MemoryChain chain = new MemoryChain(7, START);
+
+    @Parameter
+    int version;
+
     private TestLedger store;
     private Ledger ledger;
     private HttpServer rpc;
@@ -56,8 +68,16 @@ class CrashTest {
         store = new TestLedger(folder);
         ledger = store.recreate(folder.resolve("absent"));
         rpc = chain.serve();
+        Transactor owner = Transactor.shared(new Chain(chain), ZONE_KEY);
+        Address settler = TestLedger.SETTLER.address();
         contract = new PaymentsContract(
-                new Chain(chain), DevPayments.install(url(), ZONE_KEY, TestLedger.ZONE, TestLedger.SETTLER.address()));
+                owner.chain(),
+                version == 1
+                        ? DevPayments.install(owner, TestLedger.ZONE, settler)
+                        : DevPayments.installCurrent(owner, TestLedger.ZONE, settler));
+        if (version == 2) {
+            owner.send(new SignedCalls(contract, ZONE_KEY).setLimit(2 * HOURLY_MICROS));
+        }
         addLoad();
         billing = launch();
     }
@@ -138,6 +158,7 @@ class CrashTest {
                 .leaves(contract.lastFinal().orElseThrow().root().toString())
                 .orElseThrow());
 
+        contract.pool().ifPresent(pool -> assertThat(pool.poolMicros()).isEqualTo(cost));
         assertThat(leaves.total(ZONE_KEY.address(), Leaves.Kind.SPENT)).isEqualTo(cost);
         assertThat(leaves.total(ZONE_KEY.address(), Leaves.Kind.EARNED)).isEqualTo(cost / 10);
         assertThat(leaves.total(TestLedger.NODE.address(), Leaves.Kind.EARNED)).isEqualTo(cost / 10 * 9);

@@ -269,6 +269,19 @@ class LedgerTest {
         assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 2000, 0, 0));
     }
 
+    @Test
+    void ledgerOfVersion4GoesOnChargingAFirstVersionPotWithoutLimits() {
+        use(0);
+        close(0);
+        downgradeToVersion4();
+
+        Ledger.SCHEMA.open(store.database, store.folder.resolve("absent"));
+        use(1);
+        close(1);
+
+        assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 2000, 0, 0));
+    }
+
     /** A late record of the master halves the hour's 1,000 micro-dollars. */
     @ParameterizedTest
     @CsvSource({"1000, 500", "700, 200", "500, 0", "0, 0"})
@@ -350,7 +363,18 @@ class LedgerTest {
                 .hasMessageContaining("cannot create tables");
     }
 
+    private void downgradeToVersion4() {
+        ledger.write(sql -> sql.update("""
+                drop table pot_wallet, former_total, held_earning, move;
+                alter table ledger drop pot_version, drop pot_generation, drop recovered_at, drop former_escrow, drop former_block, drop hold_back_seconds;
+                alter table project drop refused_at;
+                alter table account drop constraint no_overdraft, add constraint no_overdraft check (balance >= 0 or code like 'DEPOSITS:%');
+                delete from schema_version where version >= 5
+                """));
+    }
+
     private void downgradeToVersion3() {
+        downgradeToVersion4();
         ledger.write(sql -> sql.update("""
                 alter table project drop linked_by, drop paused_workloads;
                 alter table ledger drop namesakes_split_from;

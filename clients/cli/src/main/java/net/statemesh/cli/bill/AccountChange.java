@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,7 +84,9 @@ abstract class AccountChange implements Callable<Integer> {
         }
         JsonNode changed = billing.post(account + path, Json.tree(body));
         if (changed.path("repeated").asBoolean()) {
-            session.console().progress("A credit with this ID was granted before, so nothing was added.");
+            session.console()
+                    .progress("A " + path.substring(1, path.length() - 1)
+                            + " with this ID was granted before, so nothing was added.");
         }
         print(changed, () -> new AccountView(changed).print(session.console()));
         return 0;
@@ -257,8 +260,10 @@ abstract class AccountChange implements Callable<Integer> {
         }
     }
 
-    @Command(description = "A project spends its credit before its own funds, and cannot withdraw it.")
-    static final class Credit extends AccountChange {
+    /** An administrator gives a project money, once for each ID. */
+    abstract static class Grant extends AccountChange {
+        private final String noun;
+
         @Parameters(paramLabel = "AMOUNT", description = "Dollars, such as 5 or 0.25.")
         private String amount = "";
 
@@ -273,11 +278,12 @@ abstract class AccountChange implements Callable<Integer> {
                 names = "--id",
                 paramLabel = "ID",
                 description =
-                        "Idempotency key: repeating the command with it grants the credit once (default: a new ID).")
+                        "Idempotency key: repeating the command with it grants the amount once (default: a new ID).")
         private @Nullable String id;
 
-        Credit(Session session) {
-            super(session, "/credits");
+        private Grant(Session session, String noun) {
+            super(session, "/" + noun + "s");
+            this.noun = noun;
         }
 
         @Override
@@ -285,8 +291,36 @@ abstract class AccountChange implements Callable<Integer> {
             String dollars = Amounts.decimal(Amounts.parsePositive("AMOUNT", amount));
             String key =
                     Objects.requireNonNullElseGet(id, () -> UUID.randomUUID().toString());
-            session.console().progress("The credit has the ID " + key + ".");
+            session.console().progress("The " + noun + " has the ID " + key + ".");
             return Map.of("id", key, "amount", dollars, "reason", reason);
+        }
+    }
+
+    @Command(description = "A project spends its credit before its own funds, and cannot withdraw it.")
+    static final class Credit extends Grant {
+        Credit(Session session) {
+            super(session, "credit");
+        }
+    }
+
+    @Command(description = "The wallet can spend or withdraw a refund. See 'statemesh settlement hold-back'.")
+    static final class Refund extends Grant {
+        @Option(
+                names = "--operator",
+                paramLabel = "ADDRESS",
+                required = true,
+                description = "The wallet whose held earnings pay the refund.")
+        private String operator = "";
+
+        Refund(Session session) {
+            super(session, "refund");
+        }
+
+        @Override
+        Map<String, String> body(String project, JsonNode account) {
+            Map<String, String> body = new HashMap<>(super.body(project, account));
+            body.put("operator", operator);
+            return body;
         }
     }
 }

@@ -47,6 +47,11 @@ record AccountView(JsonNode account) {
         if (account.hasNonNull("limitMicros")) {
             facts.say("Spend limit", dollars("month") + " of " + dollars("limit") + " this month");
         }
+        if (account.hasNonNull("walletLimitMicros")) {
+            facts.say(
+                    "Wallet limit",
+                    dollars("walletHourly") + " of " + dollars("walletLimit") + " per hour, for all of its projects");
+        }
         if (account.path("webhook").asBoolean()) {
             facts.say("Webhook", "set");
         }
@@ -66,6 +71,9 @@ record AccountView(JsonNode account) {
         if (account.hasNonNull("limitMicros") && micros("limit") < micros("month") + required) {
             steps.add("raise the limit to at least " + Amounts.format(micros("month") + required)
                     + ": statemesh bill limit AMOUNT");
+        }
+        if (funds() >= required && new ProjectFunds(account).isNearWalletLimit()) {
+            steps.add("raise the wallet's hourly limit: statemesh wallet limit AMOUNT --key FILE");
         }
         return steps;
     }

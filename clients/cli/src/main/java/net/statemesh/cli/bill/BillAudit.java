@@ -111,27 +111,30 @@ final class BillAudit {
             throw mismatch(
                     "The published leaves do not belong to the root " + root.root() + " on the chain.", List.of());
         }
-        long spent = leaves.sum(Leaves.Kind.SPENT);
-        long earned = leaves.sum(Leaves.Kind.EARNED);
-        if (spent != earned || earned != root.earnedMicros()) {
+        long spent = leaves.sum(Leaves.Kind.SPENT) - leaves.sum(Leaves.Kind.REFUNDED);
+        long earned = leaves.sumCredited();
+        long declared = leaves.pot().version() == 1 ? root.earnedMicros() : earned;
+        if (spent != earned || earned != declared) {
             throw mismatch(
                     "The sums of the root " + root.root() + " differ.",
                     List.of(
                             "spent in its leaves: " + Amounts.format(spent),
                             "earned in its leaves: " + Amounts.format(earned),
-                            "earned on the chain: " + Amounts.format(root.earnedMicros())));
+                            "earned on the chain: " + Amounts.format(declared)));
         }
-        Map<String, Long> totals = byWallet(reported.valueStream());
+        Map<String, Long> totals = byWallet(reported.valueStream(), "micros");
+        Map<String, Long> former = byWallet(reported.valueStream(), "formerMicros");
         Map<String, Long> verified =
-                byWallet(payments.stream().filter(payment -> seconds(payment, "booked") <= root.periodEnd()));
+                byWallet(payments.stream().filter(payment -> seconds(payment, "booked") <= root.periodEnd()), "micros");
         return Stream.concat(totals.keySet().stream(), verified.keySet().stream())
                 .distinct()
                 .map(wallet -> {
+                    long total = totals.getOrDefault(wallet, 0L);
+                    long paid = verified.getOrDefault(wallet, 0L);
+                    // The zone's former pot may have paid for some of the checked periods.
                     Settled settled = new Settled(
-                            wallet,
-                            leaves.total(Address.ofHex(wallet), Leaves.Kind.SPENT),
-                            verified.getOrDefault(wallet, 0L));
-                    long inLedger = Math.max(totals.getOrDefault(wallet, 0L), settled.verifiedMicros());
+                            wallet, leaves.total(Address.ofHex(wallet), Leaves.Kind.SPENT), Math.min(paid, total));
+                    long inLedger = Math.max(total, paid - former.getOrDefault(wallet, 0L));
                     if (settled.spentMicros() != inLedger) {
                         throw mismatch(
                                 "The wallet " + wallet + " has spent " + Amounts.format(settled.spentMicros())
@@ -143,12 +146,9 @@ final class BillAudit {
                 .toList();
     }
 
-    private static Map<String, Long> byWallet(Stream<JsonNode> amounts) {
+    private static Map<String, Long> byWallet(Stream<JsonNode> amounts, String field) {
         return amounts.collect(Collectors.toMap(
-                each -> each.path("wallet").asText(),
-                each -> each.path("micros").asLong(),
-                Math::addExact,
-                TreeMap::new));
+                each -> each.path("wallet").asText(), each -> each.path(field).asLong(), Math::addExact, TreeMap::new));
     }
 
     private static Stream<String> only(String label, Set<ChargeLine> lines, Set<ChargeLine> others) {
@@ -161,7 +161,7 @@ final class BillAudit {
                         + line.node());
     }
 
-    private static long seconds(JsonNode document, String field) {
+    static long seconds(JsonNode document, String field) {
         return Instant.parse(document.path(field).asText()).getEpochSecond();
     }
 

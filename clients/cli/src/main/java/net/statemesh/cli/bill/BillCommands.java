@@ -35,7 +35,11 @@ public final class BillCommands {
                         CommandEntry.leaf(
                                 "credit",
                                 "Grant a project a credit from the zone's wallet (administrators only).",
-                                AccountChange.Credit::new)),
+                                AccountChange.Credit::new),
+                        CommandEntry.leaf(
+                                "refund",
+                                "Return an operator's held earnings to a project's wallet (administrators only).",
+                                AccountChange.Refund::new)),
                 Optional.of(ShowBill::new));
     }
 }

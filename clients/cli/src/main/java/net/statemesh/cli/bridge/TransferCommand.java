@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.bridge.BridgeErrors;
@@ -56,6 +57,13 @@ abstract class TransferCommand extends BridgeCommand {
     /** Returns the receipt on the source chain. */
     abstract JsonNode send(Sending sending, HttpAttesters attesters, Address recipient, long micros);
 
+    /** Called when the command has seen the transfer complete. */
+    void arrived(Sending sending, long micros) {}
+
+    boolean waits() {
+        return waitMinutes > 0;
+    }
+
     @Override
     int run() throws InterruptedException {
         long micros = Amounts.parsePositive("AMOUNT", amount);
@@ -70,11 +78,12 @@ abstract class TransferCommand extends BridgeCommand {
             session.console()
                     .progress("Sending " + Amounts.format(micros) + " from chain "
                             + bridge.route().source(direction).chainId() + ".");
-            String hash = send(new Sending(bridge, sender), attesters, recipient.orElse(sender.address()), micros)
+            Sending sending = new Sending(bridge, sender);
+            String hash = send(sending, attesters, recipient.orElse(sender.address()), micros)
                     .path("transactionHash")
                     .asText();
             session.console().done("Sent in " + hash + ". The transfer continues if you stop this command.");
-            return follow(new Delivery(bridge, attesters), hash);
+            return follow(new Delivery(bridge, attesters), hash, () -> arrived(sending, micros));
         }
     }
 
@@ -82,18 +91,19 @@ abstract class TransferCommand extends BridgeCommand {
      * Polls until the transfer is complete, even if a node fails, and throws after {@code --wait-minutes}. With 0,
      * finding it is enough. The ID is looked up each time, because a reorganization can change it.
      */
-    private int follow(Delivery delivery, String hash) throws InterruptedException {
+    private int follow(Delivery delivery, String hash, Runnable onArrival) throws InterruptedException {
         Instant deadline = Instant.now().plus(Duration.ofMinutes(waitMinutes));
         String shown = "";
         int polls = 0;
         do {
             String line = "The transaction is not in a block, possibly because of a reorganization.";
+            Optional<IntSupplier> result = Optional.empty();
             try {
                 Optional<TransferId> id = sentBy(delivery.bridge(), direction, hash);
                 if (id.isPresent()) {
                     Delivery.State state = delivery.inspect(id.get());
                     if (state.stage() == Delivery.Stage.COMPLETE || waitMinutes == 0) {
-                        return report(id.get(), state);
+                        result = Optional.of(() -> report(id.get(), state));
                     }
                     line = id.get() + " is " + state.reason() + "."
                             + (state.call().isPresent()
@@ -102,6 +112,11 @@ abstract class TransferCommand extends BridgeCommand {
                 }
             } catch (StateMeshException e) {
                 line = e.sentence();
+            }
+            if (result.isPresent()) {
+                // This must not be retried like a poll, because it can move money.
+                onArrival.run();
+                return result.get().getAsInt();
             }
             if (!line.equals(shown)) {
                 session.console().progress(line);

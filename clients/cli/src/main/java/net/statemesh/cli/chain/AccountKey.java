@@ -44,6 +44,10 @@ public final class AccountKey {
                 .orElseGet(() -> read(session));
     }
 
+    public boolean isNamed() {
+        return file != null;
+    }
+
     public Address address(Session session) {
         return open(session, password::address);
     }

@@ -78,7 +78,8 @@ public record OperatorMachine(Path settings, Path towerFolder) {
         }
     }
 
-    private static Optional<Address> owner(ChainState chain, Address operator) {
+    /** Returns the owner of an operator's tower, to whom the node's earnings belong. */
+    public static Optional<Address> owner(ChainState chain, Address operator) {
         return chain.towers()
                 .towerOf(operator)
                 .filter(Tower::stands)

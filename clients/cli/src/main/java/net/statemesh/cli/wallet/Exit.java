@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.wallet;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,15 +10,17 @@ import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Session;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.PoolContract;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.tree.Leaves;
 import picocli.CommandLine.Mixin;
 
 /**
- * {@code wallet exit}. The first run closes the pot, and fails unless the zone has stopped settling. A run after the
- * proof period pays.
+ * {@code wallet exit}. In a second-version pot, the first run requests the whole balance, and a run after the notice period has it paid. In a
+ * first-version pot, the first run closes the pot, which fails unless the zone has stopped settling, and a run after the proof period pays.
  */
 final class Exit extends PotCommand {
     private static final int PROOFS_PER_TRANSACTION = 100;
@@ -36,6 +39,9 @@ final class Exit extends PotCommand {
             PaymentsContract payments = pot.payments();
             SigningKey payer = owner.key.read(session);
             long now = payments.chain().block().timeSeconds();
+            if (payments.pool().isPresent()) {
+                return force(pot, payments.pool().get(), wallet, payer);
+            }
             if (!payments.state().closed() || now < payments.view("exitOpensAt").asLong()) {
                 return begin(pot, payer, now);
             }
@@ -46,6 +52,41 @@ final class Exit extends PotCommand {
             return report(
                     Json.object().put("paidMicros", micros), "Paid " + Amounts.format(micros) + " to " + wallet + ".");
         }
+    }
+
+    private int force(ZonePot pot, PoolContract pool, Address wallet, SigningKey payer) {
+        PaymentsContract payments = pot.payments();
+        long before = pool.funds(wallet).withdrawnMicros();
+        if (payments.chain().accepts(payments.call("withdraw", wallet))) {
+            pot.send(payments.call("withdraw", wallet), payer);
+        }
+        pot.savedLeaves()
+                .filter(leaves -> leaves.total(wallet, Leaves.Kind.REFUNDED)
+                        > pool.funds(wallet).refundedMicros())
+                .map(leaves -> leaves.refund(payments, wallet))
+                .filter(payments.chain()::accepts)
+                .ifPresent(refund -> pot.send(refund, payer));
+        PoolContract.Funds funds = pool.funds(wallet);
+        long paid = funds.withdrawnMicros() - before;
+        if (funds.balanceMicros() > funds.requestedMicros() && payer.address().equals(wallet)) {
+            pot.send(payments.call("requestWithdrawal", wallet, funds.balanceMicros(), 0, Bytes.EMPTY), payer);
+            funds = pool.funds(wallet);
+        } else if (funds.balanceMicros() > 0 && funds.requestedMicros() == 0 && paid == 0) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INVALID,
+                    "Only the wallet " + wallet + " can request its balance.",
+                    "pass its key with --key FILE");
+        }
+        ObjectNode document = Json.object().put("paidMicros", paid);
+        String text = "Paid " + Amounts.format(paid) + " to " + wallet + ".";
+        if (funds.requestedMicros() == 0) {
+            return report(document, text);
+        }
+        Instant due = Instant.ofEpochSecond(funds.payableAt());
+        return report(
+                document.put("exitOpensAt", due.toString()),
+                (paid == 0 ? "" : text + "\n") + Amounts.format(funds.requestedMicros())
+                        + " is requested. Unless the zone pays it sooner, run this command again after " + due + ".");
     }
 
     private int begin(ZonePot pot, SigningKey payer, long now) {

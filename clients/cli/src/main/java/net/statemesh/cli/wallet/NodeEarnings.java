@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.wallet;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -15,6 +17,7 @@ import net.statemesh.client.ChainClient;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.payments.PaymentErrors;
+import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.tree.Leaves;
 import picocli.CommandLine.Mixin;
@@ -38,7 +41,7 @@ final class NodeEarnings implements WorkloadEarnings {
     private final AccountKey key = new AccountKey();
 
     private boolean unavailable;
-    private Optional<Leaves> leaves = Optional.empty();
+    private final Map<Pot, Optional<Leaves>> leaves = new HashMap<>();
 
     NodeEarnings(Session session) {
         this(session, OperatorMachine.THIS);
@@ -109,14 +112,13 @@ final class NodeEarnings implements WorkloadEarnings {
     }
 
     private Report report(ZonePot pot, Address payee) {
-        leaves = leaves.or(pot::finalLeaves);
+        Claims claims = new Claims(pot, leaves);
         automatic.apply(pot, payee, this::key);
-        long due = claim ? Earnings.of(pot, leaves, payee).claimableMicros() : 0;
-        if (due > 0) {
-            pot.submit(leaves.orElseThrow().claim(pot.payments(), payee), this::key);
-            session.console().done("Paid " + Amounts.format(due) + " to " + payee + ".");
+        long paid = claim ? claims.claimEarnings(payee, this::key) : 0;
+        if (paid > 0) {
+            session.console().done("Paid " + Amounts.format(paid) + " to " + payee + ".");
         }
-        Earnings earnings = Earnings.of(pot, leaves, payee);
+        Earnings earnings = claims.earnings(payee);
         return new Report(earnings.document(), earnings.text());
     }
 }

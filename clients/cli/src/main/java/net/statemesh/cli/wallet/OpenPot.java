@@ -3,7 +3,9 @@ package net.statemesh.cli.wallet;
 
 import java.time.Duration;
 import java.util.List;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
+import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.AccountKey;
 import net.statemesh.cli.chain.ChainOption;
@@ -12,11 +14,13 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.PoolContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.contract.Terms;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,17 +28,28 @@ import picocli.CommandLine.Parameters;
 /** {@code settlement open}. */
 final class OpenPot extends ResultCommand {
     /** A root must be final before that of the next hour is due. */
-    private static final int MAX_DISPUTE_MINUTES = 55;
+    static final int MAX_DISPUTE_MINUTES = 55;
 
     @Parameters(paramLabel = "ZONE", description = "Name of the zone.")
     private String zone = "";
 
     @Option(
-            names = "--payments",
-            required = true,
+            names = "--token",
             paramLabel = "ADDRESS",
-            description = "The Payments contract of the stablecoin.")
-    private String payments = "";
+            description = "The stablecoin. Its contract PaymentsV2 is deployed if it is missing.")
+    private @Nullable String token;
+
+    @Option(
+            names = "--payments",
+            paramLabel = "ADDRESS",
+            description = "Instead of --token: an existing contract of either version.")
+    private @Nullable String payments;
+
+    @Option(
+            names = "--revoke-roots",
+            description =
+                    "Void all earlier roots, because the former settler's key was stolen. It needs a second-version pot.")
+    private boolean revokesRoots;
 
     @Option(
             names = "--settler",
@@ -47,13 +62,15 @@ final class OpenPot extends ResultCommand {
             names = "--arbiter",
             required = true,
             paramLabel = "ADDRESS",
-            description = "The account that decides disputes. It cannot be changed.")
+            description =
+                    "The account that decides disputes. In a second-version pot, a new one takes office after 7 days.")
     private String arbiter = "";
 
     @Option(
             names = "--hourly-cap",
             paramLabel = "AMOUNT",
-            description = "The most dollars that the zone can pay operators per hour (default: 1000).")
+            description =
+                    "In a first-version pot, the most dollars that the zone can pay operators per hour (default: 1000).")
     private String cap = "1000";
 
     @Option(
@@ -99,13 +116,38 @@ final class OpenPot extends ResultCommand {
                     "--arbiter is the zone's owner or settler, who would decide disputes against itself.",
                     "name an independent party");
         }
-        Pot pot = PaymentsContract.open(
-                Transactor.shared(new Chain(chain.client(session)::exchange), owner),
-                HexArguments.address("--payments", payments),
-                zone,
-                poster,
-                Amounts.parsePositive("--hourly-cap", cap),
-                terms);
+        long capMicros = Amounts.parsePositive("--hourly-cap", cap);
+        Transactor account = Transactor.shared(new Chain(chain.client(session)::exchange), owner);
+        Address contract = contract(account);
+        if (revokesRoots) {
+            revoke(PaymentsContract.named(account.chain(), contract, owner.address(), zone), account, poster);
+        }
+        Pot pot = PaymentsContract.open(account, contract, zone, poster, capMicros, terms);
+        if (pot.version() == 1) {
+            session.console().progress(ZonePot.FIRST_VERSION_WARNING + " See 'statemesh settlement migrate'.");
+        }
         return report(Json.tree(pot), pot.toJson());
+    }
+
+    private Address contract(Transactor account) {
+        if (payments != null && token == null) {
+            return HexArguments.address("--payments", payments);
+        }
+        if (token == null || payments != null) {
+            throw new StateMeshException(
+                    CliErrors.USAGE, "Pass either --token or --payments.", "statemesh settlement open --help");
+        }
+        return PoolContract.deploy(account, HexArguments.address("--token", token));
+    }
+
+    /** One transaction replaces the settler and revokes the roots, so that the thief cannot post in between. */
+    private static void revoke(PaymentsContract pot, Transactor owner, Address settler) {
+        if (pot.pool().isEmpty() || !pot.exists()) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INVALID,
+                    "--revoke-roots needs an existing pot of the second version.",
+                    "check ZONE, --token and --key");
+        }
+        owner.send(pot.call("setSettler", settler, true));
     }
 }

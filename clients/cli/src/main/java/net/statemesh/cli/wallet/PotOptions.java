@@ -9,6 +9,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Chain;
@@ -39,6 +40,9 @@ public final class PotOptions {
             description = "Send the transaction yourself and pay its gas in MESH, instead of asking the zone.")
     private boolean paysGas;
 
+    @Option(names = "--former", description = "Use the first-version pot from which the zone has migrated.")
+    private boolean usesFormer;
+
     public boolean hasFile() {
         return potFile != null || leavesFile != null;
     }
@@ -56,18 +60,23 @@ public final class PotOptions {
         Optional<Pot> given = Optional.ofNullable(potFile)
                 .map(file -> Json.read(file, Pot.class))
                 .or(() -> leaves.map(Leaves::pot));
+        if (given.isPresent() && usesFormer) {
+            throw PaymentErrors.error(
+                    PaymentErrors.INVALID, "--former cannot be combined with --pot or --leaves, which name their pot.");
+        }
         if (given.isPresent()) {
             return new ZonePot(contract(chain.apply(Optional.empty()), given.get()), Optional.empty(), leaves, true);
         }
         BillingApi billing = service.get();
         try {
-            return new ZonePot(
+            ZonePot current = new ZonePot(
                     contract(
                             chain.apply(Optional.of(billing)),
                             Pot.parse(billing.get("/payments/pot").toString())),
                     Optional.of(billing),
                     leaves,
                     paysGas);
+            return usesFormer ? current.requireFormer() : current;
         } catch (StateMeshException e) {
             billing.close();
             throw e;

@@ -37,6 +37,8 @@ final class SendTokens extends PotCommand {
             if (List.of(
                             token.address(),
                             pot.payments().pot().payments(),
+                            pot.payments().pot().successor().payments(),
+                            pot.withFormer().getLast().payments().pot().payments(),
                             token.view("bridge").asAddress())
                     .contains(recipient)) {
                 throw PaymentErrors.error(

@@ -2,9 +2,12 @@
 package net.statemesh.cli.wallet;
 
 import java.time.Instant;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Session;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.PoolContract;
+import net.statemesh.payments.contract.PostedRoot;
 import net.statemesh.payments.contract.Terms;
 
 /** {@code settlement status}. */
@@ -19,7 +22,7 @@ final class SettlementStatus extends PotCommand {
             PaymentsContract payments = pot.payments();
             PaymentsContract.State state = payments.state();
             Terms terms = state.terms();
-            long cap = payments.view("capOf").asLong();
+            long cap = payments.pool().isPresent() ? 0 : payments.view("capOf").asLong();
             Summary summary = new Summary()
                     .add(
                             "Contract",
@@ -27,6 +30,7 @@ final class SettlementStatus extends PotCommand {
                                     + payments.pot().chainId(),
                             "pot",
                             payments.pot())
+                    .text("Version", "version", payments.pot().version())
                     .text("State", "state", state.closed() ? "closed" : "open")
                     .text("Owner", "owner", state.owner())
                     .text("Settler", "settler", state.settler())
@@ -36,10 +40,18 @@ final class SettlementStatus extends PotCommand {
                                     + " · arbiter " + terms.arbiter(),
                             "terms",
                             terms)
-                    .amount("Hourly cap", "hourlyCapMicros", cap)
                     .amount("Deposited", "depositedMicros", state.depositedMicros())
                     .amount("Claimed", "claimedMicros", state.claimedMicros())
                     .amount("Withdrawn", "withdrawnMicros", state.withdrawnMicros());
+            payments.pool()
+                    .ifPresentOrElse(
+                            pool -> addPool(summary, pool), () -> summary.amount("Hourly cap", "hourlyCapMicros", cap));
+            pot.former()
+                    .ifPresent(former -> summary.add(
+                            "Former pot",
+                            former.payments().pot().payments() + ", which --former selects",
+                            "former",
+                            former.payments().pot()));
             if (state.hourlyCapMicros() != cap) {
                 summary.add(
                         "Next cap",
@@ -50,12 +62,14 @@ final class SettlementStatus extends PotCommand {
                         state.hourlyCapMicros());
             }
             payments.lastFinal()
+                    .map(root -> withEarnings(pot, root))
                     .ifPresent(root -> summary.add(
                             "Final",
                             root.root() + " through " + Instant.ofEpochSecond(root.periodEnd()),
                             "final",
                             root));
             payments.pending()
+                    .map(root -> withEarnings(pot, root))
                     .ifPresent(root -> summary.add(
                             "Pending",
                             root.root()
@@ -69,6 +83,24 @@ final class SettlementStatus extends PotCommand {
                     .filter(problem -> !problem.isEmpty())
                     .ifPresent(problem -> summary.text("Problem", "problem", problem));
             return report(summary.document(), summary.text());
+        }
+    }
+
+    private static void addPool(Summary summary, PoolContract pool) {
+        summary.amount("Pool", "poolMicros", pool.poolMicros()).document().put("hourlyCapMicros", 0);
+        pool.nextArbiter().ifPresent(next -> summary.text("Next arbiter", "nextArbiter", next));
+    }
+
+    /** A second-version root declares no sum, so it is taken from the leaves if they are available. */
+    private static PostedRoot withEarnings(ZonePot pot, PostedRoot root) {
+        try {
+            long earned = pot.payments().pool().isEmpty()
+                    ? root.earnedMicros()
+                    : pot.leaves(root.root()).sumCredited();
+            return new PostedRoot(
+                    root.index(), root.root(), root.periodEnd(), earned, root.finalAt(), root.challenger());
+        } catch (StateMeshException _) {
+            return root;
         }
     }
 }

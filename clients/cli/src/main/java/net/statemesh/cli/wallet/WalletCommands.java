@@ -20,9 +20,11 @@ public final class WalletCommands {
                 BillCommands.walletStatement(),
                 leaf("deposit", "Move tokens from your wallet to your billing balance.", Deposit::new),
                 leaf("withdraw", "Move your billing balance back to your wallet.", Withdraw::new),
+                leaf("limit", "Set the most that the zone can charge your wallet per hour.", SetLimit::new),
+                leaf("move", "Move your billing balance from the zone's former pot to its new one.", Move::new),
                 leaf("send", "Send tokens to another wallet. The gas costs MESH.", SendTokens::new),
                 leaf("claim", "Pay out a wallet's settled earnings and withdrawals.", Claim::new),
-                leaf("exit", "Recover your balance from a zone that has stopped settling.", Exit::new));
+                leaf("exit", "Recover your balance without the zone's help.", Exit::new));
     }
 
     public static CommandEntry settlement() {
@@ -31,9 +33,12 @@ public final class WalletCommands {
                 "Inspect and dispute what a zone posts to the chain.",
                 leaf("status", "Show the zone's pot and its latest roots.", SettlementStatus::new),
                 leaf("leaves", "Print the totals of all wallets as JSON.", ShowLeaves::new),
+                leaf("watch", "Verify each root, claim earnings, and alert or dispute.", Watch::new),
                 leaf("dispute", "Freeze the pending root against a bond.", Dispute::new),
                 leaf("resolve", "Decide a dispute as the zone's arbiter.", Resolve::new),
-                leaf("open", "Open a zone's pot, or change its settler and hourly cap.", OpenPot::new));
+                leaf("open", "Open a zone's pot, or change its settler.", OpenPot::new),
+                leaf("migrate", "Open the second-version pot of a zone that has a first-version one.", Migrate::new),
+                leaf("hold-back", "Set how long the zone holds earnings back (administrators only).", HoldBack::new));
     }
 
     public static CommandEntry nodeEarnings() {

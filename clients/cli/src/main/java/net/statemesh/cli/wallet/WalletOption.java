@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.wallet;
 
+import java.util.Optional;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.AccountKey;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -20,6 +22,15 @@ final class WalletOption {
     final AccountKey key = new AccountKey();
 
     Address address(Session session) {
-        return address == null ? key.address(session) : HexArguments.address("ADDRESS", address);
+        return named().orElseGet(() -> key.address(session));
+    }
+
+    Optional<Address> named() {
+        return Optional.ofNullable(address).map(text -> HexArguments.address("ADDRESS", text));
+    }
+
+    /** Reads the key, unless the user has named only an address. */
+    Optional<SigningKey> keyIfGiven(Session session) {
+        return address == null || key.isNamed() ? Optional.of(key.read(session)) : Optional.empty();
     }
 }

@@ -10,9 +10,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.AccountKey;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.payments.PaymentErrors;
-import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.SignedCalls;
+import net.statemesh.payments.contract.Withdrawals;
 import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.settle.Settlement;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -37,11 +38,10 @@ final class Withdraw extends PotCommand {
                 amount.equals("all") ? OptionalLong.empty() : OptionalLong.of(Amounts.parsePositive("AMOUNT", amount));
         try (ZonePot pot = open()) {
             SigningKey wallet = key.read(session);
-            PaymentsContract.Account account = pot.payments().account(wallet.address());
             Optional<JsonNode> ledger = pot.ledger(wallet.address());
-            long available = Math.min(
-                    account.depositedMicros() - account.withdrawnMicros(),
-                    ledger.map(found -> found.path("availableMicros").asLong()).orElse(Long.MAX_VALUE));
+            Withdrawals withdrawals = new Withdrawals(pot.payments(), wallet.address(), ledger);
+            long available =
+                    pot.routes().endsWith(Settlement.FORMER) ? withdrawals.fromFormer() : withdrawals.available();
             long micros = wanted.orElse(available);
             if (micros <= 0 || micros > available) {
                 throw PaymentErrors.error(
@@ -53,12 +53,26 @@ final class Withdraw extends PotCommand {
             if (!confirmation.despite(session, ledger.flatMap(found -> pauseBy(found, micros)))) {
                 return 1;
             }
-            String hash = pot.submit(new SignedCalls(pot.payments(), wallet).requestWithdrawal(micros), () -> wallet);
+            long fromFormer = pot.payments().pool().isPresent() ? Math.min(micros, withdrawals.fromFormer()) : 0;
+            String hash = "";
+            if (fromFormer > 0) {
+                hash = request(pot.requireFormer(), wallet, fromFormer);
+            }
+            if (micros > fromFormer) {
+                hash = request(pot, wallet, withdrawals.requestFor(micros - fromFormer));
+            }
             return report(
                     Json.object().put("transaction", hash).put("amountMicros", micros),
                     "Requested " + Amounts.format(micros) + ". The zone pays it to " + wallet.address()
-                            + " when the current billing period is settled.");
+                            + " when the current billing period is settled."
+                            + (pot.payments().pool().isPresent() && micros > fromFormer
+                                    ? "\nIf it does not, 'statemesh wallet claim' has it paid after 23 hours."
+                                    : ""));
         }
+    }
+
+    private static String request(ZonePot pot, SigningKey wallet, long micros) {
+        return pot.submit(new SignedCalls(pot.payments(), wallet).requestWithdrawal(micros), () -> wallet);
     }
 
     /** Returns a warning if the remaining balance cannot renew the holds that keep the wallet's projects running. */

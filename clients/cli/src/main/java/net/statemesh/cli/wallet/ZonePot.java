@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Session;
@@ -21,16 +22,60 @@ import net.statemesh.payments.contract.RelayedCall;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
+import net.statemesh.payments.settle.Settlement;
 import net.statemesh.payments.tree.Leaves;
 
 /**
  * A pot (a zone's escrow on the chain) and, optionally, its zone's billing service. Without that, {@code paysGas} must
  * be true. The service is not trusted: this class checks its leaves against the root, and its relayed calls on the
  * chain.
+ *
+ * @param routes the prefix of the pot's paths in the billing service
  */
 public record ZonePot(
-        PaymentsContract payments, Optional<BillingApi> billing, Optional<Leaves> savedLeaves, boolean paysGas)
+        PaymentsContract payments,
+        Optional<BillingApi> billing,
+        Optional<Leaves> savedLeaves,
+        boolean paysGas,
+        String routes)
         implements AutoCloseable {
+    static final String FIRST_VERSION_WARNING =
+            "Warning: This pot is of the first version, from which a dishonest zone can take all deposits.";
+
+    private static final String ROUTES = "/payments";
+
+    public ZonePot(
+            PaymentsContract payments, Optional<BillingApi> billing, Optional<Leaves> savedLeaves, boolean paysGas) {
+        this(payments, billing, savedLeaves, paysGas, ROUTES);
+    }
+
+    /** Returns this pot, and then the first-version pot from which its zone has migrated, if any. They share one client. */
+    public List<ZonePot> withFormer() {
+        return Stream.concat(Stream.of(this), former().stream()).toList();
+    }
+
+    Optional<ZonePot> former() {
+        return billing.filter(_ -> payments.pool().isPresent())
+                .map(api -> api.get(ROUTES + "/status").get("former"))
+                .map(json -> Pot.parse(json.toString()))
+                .filter(pot -> pot.version() == 1 && pot.successor().equals(payments.pot()))
+                .map(pot -> new ZonePot(
+                        new PaymentsContract(payments.chain(), pot),
+                        billing,
+                        Optional.empty(),
+                        paysGas,
+                        ROUTES + Settlement.FORMER));
+    }
+
+    ZonePot requireFormer() {
+        return former().orElseThrow(() -> PaymentErrors.error(
+                PaymentErrors.INVALID,
+                billing.isEmpty()
+                        ? "Only the zone knows its former pot."
+                        : "The zone has not migrated, so it has no former pot.",
+                billing.isEmpty() ? "leave out --pot and --leaves" : "statemesh settlement status"));
+    }
+
     /**
      * Returns the saved leaves, whose root must be final but may be old, or else those of the last final root, if any.
      */
@@ -48,7 +93,7 @@ public record ZonePot(
     Leaves leaves(Word root) {
         return savedLeaves
                 .or(() -> billing.map(
-                        api -> Leaves.parse(api.get("/payments/leaves/" + root).toString())))
+                        api -> Leaves.parse(api.get(routes + "/leaves/" + root).toString())))
                 .filter(leaves -> leaves.root().equals(root) && leaves.pot().equals(payments.pot()))
                 .orElseThrow(() -> PaymentErrors.error(
                         PaymentErrors.NO_LEAVES,
@@ -63,15 +108,16 @@ public record ZonePot(
 
     /** Returns the transaction's hash. The key is read only if the user pays the gas. */
     String submit(Call call, Supplier<SigningKey> payer) {
-        if (paysGas) {
-            return send(call, payer.get());
-        }
+        return paysGas ? send(call, payer.get()) : relay(call);
+    }
+
+    String relay(Call call) {
         long before = payments.chain().block().number();
         Word hash = HexArguments.hash(
                 "The zone's response",
                 billing.orElseThrow()
                         .post(
-                                "/payments/relay",
+                                routes + "/relay",
                                 Json.object().put("input", call.input().toString()))
                         .path("transaction")
                         .asText());
@@ -97,12 +143,16 @@ public record ZonePot(
     public void beforeDeposit(Session session) {
         PaymentsContract.State state = payments.state();
         Address arbiter = state.terms().arbiter();
+        String disputes = List.of(state.owner(), state.settler()).contains(arbiter)
+                ? "It decides disputes itself."
+                : arbiter + " decides disputes.";
         session.console()
-                .progress("The zone can charge its customers " + Amounts.format(state.hourlyCapMicros())
-                        + " per hour in total. "
-                        + (List.of(state.owner(), state.settler()).contains(arbiter)
-                                ? "It decides disputes itself."
-                                : arbiter + " decides disputes."));
+                .progress(
+                        payments.pool().isPresent()
+                                ? "The zone can take no more than your hourly limit, and cannot refuse a withdrawal. "
+                                        + disputes
+                                : "The zone can charge its customers " + Amounts.format(state.hourlyCapMicros())
+                                        + " per hour in total. " + disputes + "\n" + FIRST_VERSION_WARNING);
         Pot pot = payments.pot();
         Path file =
                 session.environment().home().resolve(".local/state/statemesh/pots/" + Abi.hash(pot.toJson()) + ".json");

@@ -11,8 +11,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.Prices;
@@ -29,6 +31,7 @@ import net.statemesh.metering.evidence.Observation;
 import net.statemesh.payments.contract.PostedRoot;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.tree.Leaves;
+import net.statemesh.payments.watch.UsageAudit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class BillTest {
+    private static final SigningKey PAYER = SigningKey.of(Word.of(9));
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final SigningKey NODE = KeyFile.generate();
     private static final Address WALLET = Address.of(Word.ONE);
@@ -72,6 +76,47 @@ class BillTest {
                 List.of(
                         Evidence.signed(NODE, 1, List.of(new Claim("id", 0, 360, 0, 0, 0))),
                         Evidence.of(Evidence.MASTER, 1, List.of(new Observation(pod, 0, 360))))));
+    }
+
+    /** Returns a zone that bills the test's period a number of times, and says that the wallet paid for it at an epoch second. */
+    private static WalletAudit.Bills bills(long billed, long booked, int copies) {
+        JsonNode period = period(billed, billed);
+        period.withObject("/payments/0")
+                .put("booked", Instant.ofEpochSecond(booked).toString())
+                .put("wallet", PAYER.address().toString());
+        JsonNode statement = JSON.valueToTree(
+                Map.of("projects", List.of(Map.of("project", "shop", "uid", "1", "paidMicros", billed))));
+        JsonNode starts = JSON.valueToTree(Map.of("periods", Collections.nCopies(copies, Instant.EPOCH.toString())));
+        return new WalletAudit.Bills(
+                range -> range.startsWith("?from=" + Instant.EPOCH) ? statement : JSON.createObjectNode(),
+                path -> path.contains("/periods") ? starts : period);
+    }
+
+    private static WalletAudit walletAudit() {
+        return new WalletAudit(
+                () -> {
+                    throw new AssertionError("the test provides the bills");
+                },
+                PAYER);
+    }
+
+    @Test
+    void aWalletsAuditCountsEachPeriodOnce() {
+        WalletAudit wallet = walletAudit();
+
+        assertThat(wallet.explain(bills(350, 360, 2), 0, 360, 700).verifiedMicros())
+                .isEqualTo(350);
+        assertThat(wallet.explain(bills(350, 720, 1), 360, 720, 350))
+                .isEqualTo(new UsageAudit.Result(0, 0, Optional.empty()));
+        assertThat(walletAudit().explain(bills(350, 720, 1), 360, 720, 350))
+                .as("an audit that has not seen the period's first payment")
+                .isEqualTo(new UsageAudit.Result(0, 350, Optional.empty()));
+    }
+
+    @Test
+    void aWalletsAuditNamesABillThatContradictsItsRecords() {
+        assertThat(walletAudit().explain(bills(351, 360, 1), 0, 360, 351).fault())
+                .hasValueSatisfying(fault -> assertThat(fault).contains("does not match its usage records"));
     }
 
     private static Leaves spent(long micros) {

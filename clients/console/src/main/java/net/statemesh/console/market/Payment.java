@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
+import net.statemesh.payments.contract.HourlyLimits;
 import net.statemesh.payments.contract.WalletCalls;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Chain;
@@ -20,7 +22,7 @@ import net.statemesh.payments.evm.UnsignedCall;
  * and its deadline, and then with both. The server keeps nothing in between. Claims and bridge deposits take only one
  * request.
  */
-record Payment(String kind, Address wallet, String amount, Optional<Signed> signed) {
+record Payment(String kind, Address wallet, String amount, String hourlyLimit, Optional<Signed> signed) {
     record Signed(long deadline, Bytes signature) {}
 
     static Payment of(JsonNode body) {
@@ -28,6 +30,7 @@ record Payment(String kind, Address wallet, String amount, Optional<Signed> sign
                 body.path("kind").asText(),
                 Fields.address("wallet", body.path("wallet").asText()),
                 body.path("amount").asText(),
+                body.path("hourlyLimit").asText(),
                 body.has("signature") ? Optional.of(signed(body)) : Optional.empty());
     }
 
@@ -35,8 +38,17 @@ record Payment(String kind, Address wallet, String amount, Optional<Signed> sign
         return Amounts.parsePositive("amount", amount);
     }
 
+    /** The browser states the first limit, so that both of its requests describe the same message. */
+    long firstLimitMicros() {
+        return hourlyLimit.isEmpty() ? HourlyLimits.byDefault(micros(), 0) : Amounts.parse("hourlyLimit", hourlyLimit);
+    }
+
     long deadline(Chain chain) {
-        return signed.map(Signed::deadline).orElseGet(() -> WalletCalls.nextDeadline(chain));
+        return deadline(() -> WalletCalls.nextDeadline(chain));
+    }
+
+    long deadline(Supplier<Long> next) {
+        return signed.map(Signed::deadline).orElseGet(next);
     }
 
     /** Returns the message to sign, or sends the signed call and returns its transaction. */

@@ -129,6 +129,13 @@ final class Transfers {
 
     private Word pot(Bridge bridge) {
         Pot pot = zone.payments().pot();
+        if (!pot.payments().equals(bridge.route().payments())
+                && pot.token().equals(bridge.route().home().token())) {
+            throw PaymentErrors.error(
+                    BridgeErrors.REJECTED,
+                    "Nothing was sent, because this bridge cannot credit the zone's current pot.",
+                    "credit your wallet, and then add funds");
+        }
         if (!pot.payments().equals(bridge.route().payments())) {
             throw PaymentErrors.error(
                     BridgeErrors.REJECTED,

@@ -2,6 +2,7 @@
 package net.statemesh.console.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainClientErrors;
@@ -47,6 +48,12 @@ final class ZoneChain {
     PaymentsContract payments() {
         return new PaymentsContract(
                 chain(), Pot.parse(billing("GET", "/payments/pot", null).toString()));
+    }
+
+    /** Returns the first-version pot from which the zone has migrated. */
+    Optional<PaymentsContract> former() {
+        return Optional.ofNullable(billing("GET", "/payments/status", null).get("former"))
+                .map(json -> new PaymentsContract(chain(), Pot.parse(json.toString())));
     }
 
     static StateMeshException unavailable(String sentence, String next) {

@@ -11,6 +11,7 @@ import net.statemesh.api.billing.Pause;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.payments.contract.HourlyLimits;
 
 /** A project's account as the billing API returns it, and what a change would mean for it. */
 public record ProjectFunds(JsonNode account) {
@@ -97,7 +98,29 @@ public record ProjectFunds(JsonNode account) {
                             "as an owner, raise the limit to at least " + Amounts.format(micros("month") + required)
                                     + ": statemesh bill limit AMOUNT"));
         }
-        return isSponsored() ? Optional.empty() : pause(hourlyMicros, balanceMicros(), "it has");
+        return isSponsored()
+                ? Optional.empty()
+                : pause(hourlyMicros, balanceMicros(), "it has").or(() -> walletLimitWarning(hourlyMicros));
+    }
+
+    /** Returns whether the wallet's hourly limit has paused the project, or soon may. */
+    public boolean isNearWalletLimit() {
+        boolean monthIsCovered = !account.hasNonNull("limitMicros") || limitLeft(micros("limit")) >= micros("required");
+        return account.hasNonNull("walletLimitMicros")
+                && (account.path("overWalletLimit").asBoolean()
+                        || (account.path("state").asText().equals(Pause.SPEND_LIMIT.reason()) && monthIsCovered)
+                        || HourlyLimits.isNearlyReached(micros("walletLimit"), micros("walletHourly")));
+    }
+
+    private Optional<String> walletLimitWarning(long hourlyMicros) {
+        long total = Math.max(0, micros("walletHourly") - micros("hourly")) + hourlyMicros;
+        return !account.hasNonNull("walletLimitMicros") || !HourlyLimits.isNearlyReached(micros("walletLimit"), total)
+                ? Optional.empty()
+                : Optional.of(
+                        "The wallet's projects will cost " + Amounts.format(total) + " per hour, and its limit is "
+                                + Amounts.format(micros("walletLimit")) + ". "
+                                + (total > micros("walletLimit") ? "This project will be paused. " : "")
+                                + "The wallet's holder can raise the limit with 'statemesh wallet limit'.");
     }
 
     boolean limitCovers(long hourlyMicros) {

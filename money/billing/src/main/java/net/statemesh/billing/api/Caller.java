@@ -95,7 +95,10 @@ record Caller(KubernetesClient client, String name, List<String> groups) {
     }
 
     void requireMayGrantCredits() {
-        require(may("create", ApiGroup.GROUP, "credits", "", ""), "grant credits", "ask the zone administrator");
+        require(
+                may("create", ApiGroup.GROUP, "credits", "", ""),
+                "grant credits and refunds",
+                "ask the zone administrator");
     }
 
     private void require(boolean allowed, String action, String next) {

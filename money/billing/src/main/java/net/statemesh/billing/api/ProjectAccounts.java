@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import net.statemesh.api.access.UserNames;
@@ -22,9 +23,12 @@ import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.Credits;
+import net.statemesh.billing.ledger.FormerTotals;
+import net.statemesh.billing.ledger.HeldEarnings;
 import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.client.SignedText;
@@ -48,6 +52,9 @@ public record ProjectAccounts(
                 .put("periodSeconds", prices.periodSeconds())
                 .put("feeBasisPoints", prices.feeBasisPoints())
                 .put(
+                        "holdBackSeconds",
+                        ledger.read(sql -> new HeldEarnings(sql).holdBack()).toSeconds())
+                .put(
                         "closedUntil",
                         Instant.ofEpochSecond(ledger.position().closedUntil()).toString());
     }
@@ -57,9 +64,13 @@ public record ProjectAccounts(
         return ledger.read(sql -> {
             Book book = new Postings(sql).ofWallets(List.of(wallet));
             long available = book.balance(Kind.AVAILABLE.of(wallet));
+            long withdrawing = book.balance(Kind.WITHDRAWING.of(wallet));
             return Json.object()
                     .put("wallet", wallet)
-                    .put("availableMicros", available)
+                    .put("availableMicros", available + withdrawing)
+                    .put("formerMicros", new FormerTotals(sql).withdrawable(wallet, book))
+                    .put("movingMicros", sql.number("select amount from move where wallet = ?", wallet))
+                    .put("hourlyMicros", hourlyMicros(sql, wallet))
                     .put(
                             "heldMicros",
                             book.accounts().stream()
@@ -68,10 +79,11 @@ public record ProjectAccounts(
                                     .sum())
                     .put(
                             "withdrawingMicros",
-                            sql.number(
-                                    "select least(coalesce(sum(amount), 0), ?) from withdrawal where wallet = ?",
-                                    available,
-                                    wallet))
+                            withdrawing
+                                    + sql.number(
+                                            "select least(coalesce(sum(amount), 0), ?) from withdrawal where wallet = ?",
+                                            available,
+                                            wallet))
                     .put("withdrawnMicros", book.balance(Kind.WITHDRAWN.of(wallet)))
                     .put("spentMicros", book.spent().getOrDefault(wallet, 0L))
                     .put("earnedMicros", book.balance(Kind.EARNED.of(wallet)))
@@ -117,6 +129,7 @@ public record ProjectAccounts(
         // A sponsored project shows only its own cost, because the sum would read most projects.
         long walletHourly =
                 zoneWallet.sponsors(project) ? project.hourlyMicros() : ledger.read(sql -> hourlyMicros(sql, payer));
+        Optional<PotWallets.Limit> limit = ledger.read(sql -> limitOf(sql, project));
         return Json.object()
                 .put("zone", zoneName)
                 .put("project", project.name())
@@ -128,6 +141,12 @@ public record ProjectAccounts(
                 .put("linkedBy", ledger.<String>read(sql -> new Projects(sql).linkedBy(project.uid())))
                 .put("periodSeconds", zone.prices().periodSeconds())
                 .put("walletHourlyMicros", walletHourly)
+                .put(
+                        "walletLimitMicros",
+                        limit.map(PotWallets.Limit::hourlyMicros).orElse(null))
+                .put(
+                        "overWalletLimit",
+                        limit.filter(PotWallets.Limit::isOverLimit).isPresent())
                 .put("availableMicros", book.balance(Kind.AVAILABLE.of(payer)))
                 .put("heldMicros", book.balance(Kind.HELD.of(payer, project.uid())))
                 .put("creditMicros", book.sum(Kind.CREDIT, project.uid()))
@@ -141,6 +160,16 @@ public record ProjectAccounts(
                                 : null)
                 .put("webhook", project.hasWebhook())
                 .put("linkChallenge", project.linkChallenge());
+    }
+
+    /** Returns the limit of the project's own wallet, unless it has no effect while a former balance pays. */
+    private Optional<PotWallets.Limit> limitOf(Sql sql, BilledProject project) {
+        PotWallets wallets = new PotWallets(sql);
+        return project.wallet().isEmpty()
+                        || !wallets.apply()
+                        || new FormerTotals(sql).of(project.wallet()).balance() >= Math.max(1, project.requiredMicros())
+                ? Optional.empty()
+                : Optional.of(wallets.limit(project.wallet()));
     }
 
     JsonNode link(BilledProject project, String text, String signature, String user) {
@@ -178,12 +207,7 @@ public record ProjectAccounts(
 
     JsonNode credit(BilledProject project, String id, String amount, String reason, String grantor) {
         long micros = Amounts.parsePositive("amount", amount);
-        if (!id.matches("[\\w.-]{1,64}")) {
-            throw BillingErrors.invalid("id", id, "1 to 64 letters, digits, dots, hyphens and underscores");
-        }
-        if (!reason.matches("\\P{Cc}{1,200}")) {
-            throw BillingErrors.invalid("reason", reason, "one line of 1 to 200 characters");
-        }
+        requireIdAndReason(id, reason);
         boolean repeated = ledger.change(sql -> {
             Credits credits = new Credits(sql, zoneWallet);
             boolean known = credits.wasGranted(id);
@@ -191,6 +215,15 @@ public record ProjectAccounts(
             return known;
         });
         return summary(project).put("repeated", repeated);
+    }
+
+    static void requireIdAndReason(String id, String reason) {
+        if (!id.matches("[\\w.-]{1,64}")) {
+            throw BillingErrors.invalid("id", id, "1 to 64 letters, digits, dots, hyphens and underscores");
+        }
+        if (!reason.matches("\\P{Cc}{1,200}")) {
+            throw BillingErrors.invalid("reason", reason, "one line of 1 to 200 characters");
+        }
     }
 
     private JsonNode change(BilledProject project, Consumer<Sql> work) {

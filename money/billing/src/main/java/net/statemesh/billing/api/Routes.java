@@ -20,7 +20,7 @@ import net.statemesh.payments.evm.Rpc;
 import net.statemesh.payments.settle.Settlement.Response;
 
 /**
- * Maps paths to their handlers. Only {@code /v1/projects} and {@code /v1/chain} need a login. The other paths have
+ * Maps paths to their handlers. Only {@code /v1/projects}, {@code /v1/chain} and the hold-back need a login. The other paths have
  * limits of their own, so that they can starve neither owners nor the accounting.
  */
 public final class Routes {
@@ -74,6 +74,10 @@ public final class Routes {
             Rpc chain =
                     accounting.ownChain().orElseThrow(() -> notFound(request)).rpc();
             return limited(chainRequests, () -> ok(forward(request, chain)));
+        }
+        if (request.method().equals("POST") && request.path().equals("/v1/zone/hold-back")) {
+            limited(authentications, () -> Caller.of(request, client)).requireMayGrantCredits();
+            return ok(limited(owners, () -> new Refunds(accounts).holdBack(request.text("hours"))));
         }
         if (request.path().equals(PAYMENTS + "/chain")) {
             if (!potReadRate.take(System.nanoTime())) {
@@ -165,6 +169,10 @@ public final class Routes {
                         : accounts.link(project, request.text("wallet"), request.text("signature"), caller.userName());
             case "POST /limit" -> accounts.limit(project, request.text("amount"));
             case "POST /webhook" -> accounts.webhook(project, request.text("url"));
+            case "POST /refunds" -> {
+                caller.requireMayGrantCredits();
+                yield new Refunds(accounts).refund(project, request, caller.name());
+            }
             case "POST /credits" -> {
                 caller.requireMayGrantCredits();
                 yield accounts.credit(

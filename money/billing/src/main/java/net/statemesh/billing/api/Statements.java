@@ -63,7 +63,7 @@ record Statements(Ledger ledger) {
             document.set("evidence", Json.tree(namesakes.evidenceOf(project, StoredEvidence.of(sql, period))));
             document.putArray("payments")
                     .addAll(sql.list(
-                            "select wallet, amount, booked from payment join ledger using (escrow) where project = ? and period = ?",
+                            "select wallet, amount, booked from payment join ledger on payment.escrow in (ledger.escrow, former_escrow) where project = ? and period = ?",
                             row -> walletAmount(row).put("booked", time(row.getLong(3))),
                             project.uid(),
                             start));
@@ -73,14 +73,18 @@ record Statements(Ledger ledger) {
 
     /**
      * Returns what each wallet that has paid for the project had paid in total, for all projects, at the end of a
-     * period.
+     * period. {@code formerMicros} is what it had paid from the zone's former pot besides.
      */
     JsonNode spent(BilledProject project, long until) {
-        return Json.tree(
-                Map.of("wallets", ledger.read(sql -> sql.list("""
-                select wallet, sum(amount) from payment join ledger using (escrow)
+        return Json.tree(Map.of(
+                "wallets",
+                ledger.read(sql -> sql.list(
+                        """
+                select wallet, coalesce(sum(amount) filter (where payment.escrow = ledger.escrow), 0),
+                    coalesce(sum(amount) filter (where payment.escrow = former_escrow), 0)
+                from payment join ledger on payment.escrow in (ledger.escrow, former_escrow)
                 where booked <= ? and wallet in (select wallet from payment where project = ?) group by wallet order by wallet
-                """, Statements::walletAmount, until, project.uid()))));
+                """, row -> walletAmount(row).put("formerMicros", row.getLong(3)), until, project.uid()))));
     }
 
     private static ObjectNode statement(Sql sql, BilledProject project, long from, long to) {

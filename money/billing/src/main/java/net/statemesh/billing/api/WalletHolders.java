@@ -86,13 +86,13 @@ record WalletHolders(ProjectAccounts accounts) {
                 List.of("statemesh wallet statement --key FILE"));
     }
 
-    /** A restored ledger has payments without a project, which have an empty name here. */
+    /** A ledger that was restored or has recovered from a theft has payments without a project, which have an empty name here. */
     private static List<ObjectNode> payments(Sql sql, String wallet, long from, long to) {
         return sql.list(
                 """
                 select coalesce(name, ''), payment.project, coalesce(deleted, 0) <> 0, sum(amount)
                 from payment left join project on uid = payment.project
-                where payment.wallet = ? and period >= ? and period < ? group by 1, 2, 3 order by 1, 2 limit ?
+                where payment.wallet = ? and period >= ? and period < ? group by 1, 2, 3 having sum(amount) <> 0 order by 1, 2 limit ?
                 """,
                 row -> Json.object()
                         .put("project", row.getString(1))

@@ -10,10 +10,12 @@ import net.statemesh.client.ChainState;
 import net.statemesh.contracts.SystemContracts;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Transactor;
 
 /**
  * Where a zone's deposits are.
@@ -26,12 +28,26 @@ public record Escrow(String rpcUrl, String zone, Optional<Pot> configured, Signi
     /** At the default prices, this pays for 1,000 vCPUs for 30 years. */
     private static final long DEVELOPMENT_DEPOSIT_MICROS = 1_000_000L * 1_000_000;
 
+    private static final long ZONE_HOURLY_LIMIT_MICROS = 1_000_000L * 1_000_000;
+
     PaymentsContract open() {
         return new PaymentsContract(Chain.at(rpcUrl), configured.orElseGet(() -> {
-            Pot pot = DevPayments.install(rpcUrl, zoneKey, zone, settlerKey.address());
+            Pot pot = DevPayments.installCurrent(
+                    Transactor.shared(Chain.at(rpcUrl), zoneKey), zone, settlerKey.address());
+            limitZoneWallet(new PaymentsContract(Chain.at(rpcUrl), pot));
             DevPayments.depositUpTo(rpcUrl, zoneKey, pot, DEVELOPMENT_DEPOSIT_MICROS);
             return pot;
         }));
+    }
+
+    /** The zone's wallet funds credits and sponsored projects, and needs no protection from its own zone. It keeps a limit that it has set. */
+    void limitZoneWallet(PaymentsContract payments) {
+        if (payments.pool()
+                .filter(pool -> !pool.funds(zoneKey.address()).hasLimit())
+                .isPresent()) {
+            Transactor.shared(payments.chain(), zoneKey)
+                    .send(payments.call("setLimit", zoneKey.address(), ZONE_HOURLY_LIMIT_MICROS, 0, Bytes.EMPTY));
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.ledger.Account;
@@ -13,6 +14,7 @@ import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.period.StoredEvidence;
 import net.statemesh.evm.type.Address;
 import net.statemesh.payments.contract.PaymentEvent;
@@ -20,7 +22,7 @@ import net.statemesh.payments.settle.SettlementLedger;
 import net.statemesh.payments.settle.WalletTotals;
 import net.statemesh.postgres.Sql;
 
-/** The ledger as the settler sees it. */
+/** The ledger as the settler of a first-version pot sees it. The views for other pots share its position and its leaves. */
 public final class EscrowLedger implements SettlementLedger {
     private static final int LEAVES_ALWAYS_KEPT = 100;
 
@@ -39,10 +41,10 @@ public final class EscrowLedger implements SettlementLedger {
      * Ties the ledger to an escrow. A different one is refused while the ledger has balances, except on a development
      * chain, where they are voided.
      */
-    void bind(String escrow, boolean isDevelopmentChain) {
+    void bind(String escrow, int version, boolean isDevelopmentChain) {
         ledger.write(sql -> {
-            Ledger.Position position = Ledger.Position.in(sql);
-            if (position.escrow().equals(escrow)) {
+            String bound = firstEscrow(sql);
+            if (bound.equals(escrow)) {
                 return;
             }
             Postings postings = new Postings(sql);
@@ -51,13 +53,23 @@ public final class EscrowLedger implements SettlementLedger {
                 throw new StateMeshException(
                         BillingErrors.LEDGER_DIVERGED,
                         "The ledger has balances in another escrow than the configured one.",
-                        List.of("ledger: " + position.escrow(), "configured: " + escrow),
+                        List.of("ledger: " + bound, "configured: " + escrow),
                         List.of("pass the zone's original file to --billing-pot"));
             }
             voidBalances(sql, book);
             postings.post("escrow/" + UUID.randomUUID(), "start with the escrow " + escrow, book);
-            sql.update("update ledger set escrow = ?, escrow_closed = false, followed_block = 0", escrow);
+            sql.update("delete from pot_wallet; delete from former_total; delete from held_earning; delete from move");
+            sql.update("""
+                    update ledger set escrow = ?, escrow_closed = false, followed_block = 0,
+                        pot_version = ?, pot_generation = 0, recovered_at = 0, former_escrow = '', former_block = 0
+                    """, escrow, version);
         });
+    }
+
+    /** Returns the escrow with which the ledger has begun, or the empty string. */
+    static String firstEscrow(Sql sql) {
+        return sql.first("select coalesce(nullif(former_escrow, ''), escrow) from ledger", row -> row.getString(1))
+                .orElseThrow();
     }
 
     Instant followedAt() {
@@ -71,19 +83,35 @@ public final class EscrowLedger implements SettlementLedger {
 
     @Override
     public void apply(List<PaymentEvent> events, long throughBlock) {
+        follow(
+                1,
+                throughBlock,
+                sql -> events.stream().filter(event -> isNew(sql, event)).forEach(event -> apply(sql, event)));
+    }
+
+    /** Records the events of the current pot up to a block in one transaction. */
+    void follow(int version, long throughBlock, Consumer<Sql> events) {
         ledger.write(sql -> {
-            events.forEach(event -> apply(sql, event));
-            sql.update("update ledger set followed_block = greatest(followed_block, ?)", throughBlock);
+            // The follower of a first-version pot can still be running just after the migration.
+            if (sql.number("select pot_version from ledger") == version) {
+                events.accept(sql);
+                sql.update("update ledger set followed_block = greatest(followed_block, ?)", throughBlock);
+            }
         });
         followedAt = clock.instant();
     }
 
-    private void apply(Sql sql, PaymentEvent event) {
+    static boolean isNew(Sql sql, PaymentEvent event) {
+        return new Postings(sql).reasonOf(postingOf(event.id())).isEmpty();
+    }
+
+    static String postingOf(String event) {
+        return "chain/" + event;
+    }
+
+    void apply(Sql sql, PaymentEvent event) {
         Postings postings = new Postings(sql);
-        String id = "chain/" + event.id();
-        if (postings.reasonOf(id).isPresent()) {
-            return;
-        }
+        String id = postingOf(event.id());
         switch (event) {
             case PaymentEvent.Deposited(var _, Address wallet, long micros) -> {
                 Book book = new Book();
@@ -121,7 +149,8 @@ public final class EscrowLedger implements SettlementLedger {
 
     @Override
     public List<WalletTotals> totals() {
-        Book book = ledger.read(sql -> new Postings(sql).all());
+        // After a migration, the accounts also hold the money of the new pot.
+        Book book = ledger.read(sql -> new PotWallets(sql).apply() ? new Book() : new Postings(sql).all());
         return book.spent().entrySet().stream()
                 .map(each -> new WalletTotals(
                         Address.ofHex(each.getKey()),

@@ -18,6 +18,7 @@ import net.statemesh.billing.ledger.Holds;
  * @param walletHourlyMicros the cost of all projects that share this wallet
  * @param resumeMicros what the workloads of a paused project need to start again
  * @param wasPausedRecently whether a pause began within the last day
+ * @param share what its wallet's hourly limit means for it
  */
 record Funding(
         BilledProject project,
@@ -26,10 +27,12 @@ record Funding(
         long walletHourlyMicros,
         int periodSeconds,
         long resumeMicros,
-        boolean wasPausedRecently) {
+        boolean wasPausedRecently,
+        WalletLimits.Share share) {
     private static final int GRACES_PER_PERIOD = 4;
     private static final long DAY_HOURS = 24;
     private static final long WEEK_HOURS = 7 * DAY_HOURS;
+    private static final String RAISE_LIMIT = "The wallet's holder can raise the limit with 'statemesh wallet limit'.";
 
     /** The time from the last warning to the pause. The hold pays for it. */
     Duration grace() {
@@ -51,9 +54,11 @@ record Funding(
 
     /** @param graceIsOver whether the last warning is at least {@link #grace} old */
     FundingState next(boolean graceIsOver) {
-        if (Math.min(fundsMicros, limitLeft()) < requiredMicros()) {
+        if (usableMicros() < requiredMicros()) {
             if (isPaused() || hourlyMicros == 0 || graceIsOver || !getsGrace()) {
-                return limitLeft() < requiredMicros() ? FundingState.SPEND_LIMIT : FundingState.OUT_OF_FUNDS;
+                return limitLeft() < requiredMicros() || fundsMicros >= requiredMicros()
+                        ? FundingState.SPEND_LIMIT
+                        : FundingState.OUT_OF_FUNDS;
             }
             return FundingState.PAUSE_PENDING;
         }
@@ -64,7 +69,7 @@ record Funding(
         if (hours < DAY_HOURS) {
             return hours < 1 ? FundingState.HOUR_LEFT : FundingState.DAY_LEFT;
         }
-        return hours < WEEK_HOURS ? FundingState.WEEK_LEFT : FundingState.FUNDED;
+        return hours < WEEK_HOURS || share.isNearLimit() ? FundingState.WEEK_LEFT : FundingState.FUNDED;
     }
 
     /**
@@ -79,7 +84,11 @@ record Funding(
         return Optional.of("The project " + project.name() + " "
                 + switch (next) {
                     case FUNDED -> "has enough funds again.";
-                    case WEEK_LEFT -> forecast("7 days");
+                    case WEEK_LEFT ->
+                        share.isNearLimit()
+                                ? "is close to its wallet's hourly limit, at " + Amounts.format(hourlyMicros)
+                                        + " per hour. " + RAISE_LIMIT
+                                : forecast("7 days");
                     case DAY_LEFT -> forecast("24 hours");
                     case HOUR_LEFT -> forecast("an hour");
                     case PAUSE_PENDING -> "will be paused in " + grace().toSeconds() + " seconds: " + shortfall();
@@ -89,13 +98,19 @@ record Funding(
 
     /**
      * A self-service or recently paused project gets a grace period only if it can pay for it. Otherwise, creating
-     * projects or replacing workloads would give free time again and again.
+     * projects or replacing workloads would give free time again and again. So would lowering a wallet's limit for most of each period.
      */
     private boolean getsGrace() {
         long cost = hourlyMicros * grace().toSeconds() / Duration.ofHours(1).toSeconds();
-        return wasPausedRecently
-                ? Math.min(fundsMicros, limitLeft()) >= cost
-                : !project.selfService() || fundsMicros >= cost;
+        long payable = Math.min(fundsMicros, share.spareMicros());
+        return !share.wasRefused()
+                && (wasPausedRecently
+                        ? Math.min(payable, limitLeft()) >= cost
+                        : !project.selfService() || payable >= cost);
+    }
+
+    private long usableMicros() {
+        return Math.min(share.twoPeriodsMicros(), Math.min(fundsMicros, limitLeft()));
     }
 
     private String forecast(String time) {
@@ -104,6 +119,9 @@ record Funding(
     }
 
     private String shortfall() {
+        if (Math.min(fundsMicros, limitLeft()) >= requiredMicros()) {
+            return "it costs more than its wallet's hourly limit leaves. " + RAISE_LIMIT;
+        }
         return "it needs " + Amounts.format(requiredMicros())
                 + (limitLeft() < requiredMicros()
                         ? ", but its spend limit leaves " + Amounts.format(limitLeft())

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.project.SpendBudget;
 import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.FundingState;
 import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.postgres.Sql;
@@ -82,6 +84,8 @@ public final class FundsController {
         PriceList prices = zone.prices();
         Postings postings = new Postings(sql);
         Holds holds = new Holds(postings.all(), wallet);
+        Optional<WalletLimits> limits =
+                potIn(sql, now).map(pot -> new WalletLimits(pot, holds, prices.periodSeconds(), existing));
         List<Decision> decisions = new ArrayList<>();
         for (BilledProject project : existing) {
             long hourly = prices.cap().hourlyMicros(zone.reservedBy(project.name(), limitsFrom));
@@ -96,7 +100,8 @@ public final class FundsController {
                     walletHourly.getOrDefault(wallet.payerOf(project), 0L),
                     prices.periodSeconds(),
                     resume + terminating,
-                    pausedAt.containsKey(project.uid()));
+                    pausedAt.containsKey(project.uid()),
+                    limits.map(all -> all.shareOf(project, hourly)).orElse(WalletLimits.Share.UNLIMITED));
             FundingState next = funding.next(!warned.getOrDefault(project.uid(), now)
                     .plus(funding.grace())
                     .isAfter(now));
@@ -115,6 +120,7 @@ public final class FundsController {
                     project, resumes ? funding.requiredMicros() : Holds.requiredMicros(hourly, prices.periodSeconds()));
             // The account of a paused project omits the terminating pods, which only delay the end of the pause.
             long shownHourly = state.pause().isPresent() ? storage : hourly;
+            limits.ifPresent(all -> all.record(project, shownHourly, state));
             long required = state.pause().isPresent() || resumes
                     ? Math.max(Math.max(1, resume), Holds.requiredMicros(storage, prices.periodSeconds()))
                     : funding.requiredMicros();
@@ -131,6 +137,15 @@ public final class FundsController {
             postings.post("holds/" + UUID.randomUUID(), "holds for new workloads", holds.book());
         }
         return decisions;
+    }
+
+    private static Optional<WalletLimits.Pot> potIn(Sql sql, Instant now) {
+        return Optional.of(new PotWallets(sql))
+                .filter(PotWallets::apply)
+                .map(wallets -> new WalletLimits.Pot(
+                        wallets.limits(),
+                        new FormerTotals(sql).all(),
+                        wallets.refusedAfter(now.minus(RECENT_PAUSE).getEpochSecond())));
     }
 
     private long resumeMicros(Projects projects, BilledProject project, PriceList prices) {

@@ -13,7 +13,7 @@ public record Account(Kind kind, String wallet, String project) {
 
     /** The names are stored. */
     public enum Kind {
-        /** The source of a wallet's deposits, and the only kind with a negative balance. */
+        /** The source of a wallet's deposits, so its balance is negative. */
         DEPOSITS,
         AVAILABLE,
         /** Reserved for the usage of one project that is not charged yet. */
@@ -22,7 +22,11 @@ public record Account(Kind kind, String wallet, String project) {
         CREDIT,
         WITHDRAWN,
         EARNED,
-        CLEARING;
+        CLEARING,
+        /** What a wallet has requested from a second-version pot. It still pays for usage until the pot has paid it out. */
+        WITHDRAWING,
+        /** What the zone could not charge before the wallet withdrew it. The balance is negative, and the next deposits repay it. */
+        OWED;
 
         public Account of(String wallet) {
             return of(wallet, "");

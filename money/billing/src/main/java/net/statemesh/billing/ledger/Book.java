@@ -13,6 +13,7 @@ import net.statemesh.billing.ledger.Account.Kind;
 public final class Book {
     private final Map<Account, Long> balances = new LinkedHashMap<>();
     private final Map<String, List<Account>> byProject = new HashMap<>();
+    private final Map<String, List<Account>> byWallet = new HashMap<>();
     private final List<Transfer> transfers = new ArrayList<>();
 
     record Transfer(Account debit, Account credit, long micros) {}
@@ -63,9 +64,34 @@ public final class Book {
         return moved;
     }
 
+    /** Moves up to an amount from all funds of a wallet, beginning with those that no project relies on. It returns what it has moved. */
+    public long takeFunds(String wallet, Account to, long micros) {
+        long taken = 0;
+        for (Kind kind : List.of(Kind.AVAILABLE, Kind.WITHDRAWING, Kind.HELD, Kind.CREDIT)) {
+            for (Account from : List.copyOf(byWallet.getOrDefault(wallet, List.of()))) {
+                if (from.kind() == kind && !from.equals(to)) {
+                    taken += moveUpTo(from, to, micros - taken);
+                }
+            }
+        }
+        return taken;
+    }
+
+    /** Moves an amount that has already left a wallet on the chain. The wallet owes what its funds lack, and gets a negative amount back. */
+    public void takeOrOwe(String wallet, Account to, long micros) {
+        move(Kind.OWED.of(wallet), to, micros - takeFunds(wallet, to, micros));
+        moveUpTo(Kind.OWED.of(wallet), Kind.AVAILABLE.of(wallet), Long.MAX_VALUE);
+    }
+
+    /** Repays what a wallet owes, as far as its available balance allows. */
+    public void repayDebt(String wallet) {
+        moveUpTo(Kind.AVAILABLE.of(wallet), Kind.OWED.of(wallet), -balance(Kind.OWED.of(wallet)));
+    }
+
     void add(Account account, long micros) {
         if (!balances.containsKey(account)) {
             byProject.computeIfAbsent(account.project(), _ -> new ArrayList<>()).add(account);
+            byWallet.computeIfAbsent(account.wallet(), _ -> new ArrayList<>()).add(account);
         }
         balances.merge(account, micros, Math::addExact);
     }

@@ -23,7 +23,7 @@ import net.statemesh.postgres.Sql;
 public final class Ledger {
     /** The table {@code account} is not dumped, because loading the transfers rebuilds it. */
     public static final Schema SCHEMA = new Schema(
-            List.of(script("1.sql"), script("2.sql"), script("3.sql"), script("4.sql")),
+            List.of(script("1.sql"), script("2.sql"), script("3.sql"), script("4.sql"), script("5.sql")),
             List.of(
                     "ledger",
                     "posting",
@@ -37,7 +37,11 @@ public final class Ledger {
                     "payee",
                     "withdrawal",
                     "leaves",
-                    "notification"));
+                    "notification",
+                    "pot_wallet",
+                    "former_total",
+                    "held_earning",
+                    "move"));
 
     private final Database database;
 

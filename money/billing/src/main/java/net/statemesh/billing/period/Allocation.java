@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.billing.period;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import net.statemesh.billing.ledger.Account;
 import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
+import net.statemesh.billing.ledger.Shares;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.metering.rating.ChargeLine;
 
@@ -19,6 +19,7 @@ final class Allocation {
     private final Book book;
     private final ZoneWallet zone;
     private final UnaryOperator<String> payeeOfNodeKey;
+    private final Allowances allowances;
     private final Map<String, Long> earnings = new TreeMap<>();
     private final List<Charge> charges = new ArrayList<>();
     private final List<Payment> payments = new ArrayList<>();
@@ -29,14 +30,15 @@ final class Allocation {
 
     record Result(List<Charge> charges, List<Payment> payments) {}
 
-    Allocation(Book book, ZoneWallet zone, UnaryOperator<String> payeeOfNodeKey) {
+    Allocation(Book book, ZoneWallet zone, UnaryOperator<String> payeeOfNodeKey, Allowances allowances) {
+        this.allowances = allowances;
         this.book = book;
         this.zone = zone;
         this.payeeOfNodeKey = payeeOfNodeKey;
     }
 
     /**
-     * What exceeds a project's funds or monthly limit never becomes a debt: its operators share the shortfall in
+     * What exceeds a project's funds, its monthly limit or its wallet's allowance never becomes a debt: its operators share the shortfall in
      * proportion to their charges.
      *
      * @param unpaidMicros what the project has not paid of its earlier charges for this period, which is not
@@ -50,8 +52,8 @@ final class Allocation {
                 .sum();
         for (ChargeLine line : lines) {
             long claim = Math.max(0, line.chargeMicros());
-            long paid = share(claim, money, claims);
-            long fee = share(Math.clamp(line.feeMicros(), 0, claim), paid, claim);
+            long paid = Shares.of(claim, money, claims);
+            long fee = Shares.of(Math.clamp(line.feeMicros(), 0, claim), paid, claim);
             money -= paid;
             claims -= claim;
             earnings.merge(payeeOfNodeKey.apply(line.nodeKey()), paid - fee, Long::sum);
@@ -72,23 +74,21 @@ final class Allocation {
         List<Account> sources = new ArrayList<>(book.accounts(Kind.CREDIT, project.uid()));
         sources.addAll(book.accounts(Kind.HELD, project.uid()));
         sources.add(Kind.AVAILABLE.of(zone.payerOf(project)));
+        sources.add(Kind.WITHDRAWING.of(zone.payerOf(project)));
         long collected = 0;
         for (Account source : sources) {
-            long micros = book.moveUpTo(source, Account.CLEARING, due - collected);
+            long micros = allowances.take(source.wallet(), Math.clamp(due - collected, 0, book.balance(source)));
+            book.move(source, Account.CLEARING, micros);
             if (micros > 0) {
                 payments.add(new Payment(project.uid(), source, micros));
                 collected += micros;
             }
         }
+        long unpaid = due - collected;
+        sources.reversed().stream()
+                .filter(source -> unpaid > 0 && book.balance(source) > 0)
+                .findFirst()
+                .ifPresent(source -> allowances.refuse(project.uid(), source.wallet(), unpaid));
         return collected;
-    }
-
-    private static long share(long amount, long part, long whole) {
-        return part == whole
-                ? amount
-                : BigInteger.valueOf(amount)
-                        .multiply(BigInteger.valueOf(part))
-                        .divide(BigInteger.valueOf(whole))
-                        .longValueExact();
     }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -12,9 +13,11 @@ import net.statemesh.api.price.PriceList;
 import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
+import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Postings;
+import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.metering.rating.ChargeLine;
@@ -22,7 +25,7 @@ import net.statemesh.postgres.Sql;
 
 /**
  * Closes a period in one transaction: its charges, the adjustments of earlier periods, the next holds, and the
- * withdrawals. Only a recovery or the end of an escrow also changes the totals that are settled on the chain, so each
+ * withdrawals. Only a recovery, a refund or the end of an escrow also changes the totals that are settled on the chain, so each
  * root corresponds to the end of one period.
  *
  * @param operators returns the wallets of those node keys that have a registered operator
@@ -35,6 +38,15 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
      * collected.
      */
     public boolean closeNext(long completeUntil, PriceList terms) {
+        return closeNext(completeUntil, terms, Map.of());
+    }
+
+    /**
+     * Does the same for a pot of either version.
+     *
+     * @param chargeable the total up to which a second-version pot lets the zone charge each wallet
+     */
+    public boolean closeNext(long completeUntil, PriceList terms, Map<String, Long> chargeable) {
         return ledger.change(sql -> {
             Ledger.Position position = Ledger.Position.in(sql);
             long end = endOfNext(sql, position.closedUntil(), completeUntil, terms.periodSeconds());
@@ -48,24 +60,21 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
                     terms.feeBasisPoints());
             Postings postings = new Postings(sql);
             Book book = postings.all();
+            Optional<PotShares> shares =
+                    new PotWallets(sql).apply() ? Optional.of(new PotShares(sql, book, chargeable)) : Optional.empty();
+            Allowances allowances = shares.map(PotShares::allowances).orElseGet(Allowances::unlimited);
             for (BillingPeriod period : sql.list(
                     "with due as (update period set stale = false, arrivals = ? where stale returning *) select * from due order by starts",
                     BillingPeriod::read,
                     position.arrivals())) {
-                charge(sql, book, period, end);
+                charge(sql, book, period, end, allowances);
             }
+            shares.ifPresent(each -> each.finish(end, terms.periodSeconds()));
             Holds holds = new Holds(book, zone);
             new Projects(sql)
                     .all(Instant.ofEpochSecond(end))
                     .forEach(project -> holds.renew(project, end, terms.periodSeconds()));
-            sql.list(
-                            "delete from withdrawal where requested <= ? returning wallet, amount",
-                            row -> Map.entry(row.getString(1), row.getLong(2)),
-                            end)
-                    .forEach(request -> book.moveUpTo(
-                            Kind.AVAILABLE.of(request.getKey()),
-                            Kind.WITHDRAWN.of(request.getKey()),
-                            request.getValue()));
+            grantWithdrawals(sql, book, end);
             postings.post("period/" + position.closedUntil(), "the period until " + Instant.ofEpochSecond(end), book);
             sql.update(
                     "update ledger set closed_until = ?, final_until = greatest(final_until, ?)",
@@ -74,6 +83,24 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
             sql.update("delete from evidence where ends < ?", end - StoredEvidence.RETENTION.toSeconds());
             return true;
         });
+    }
+
+    /** Grants the requests to a first-version pot, as far as the balance in that pot is available. */
+    private static void grantWithdrawals(Sql sql, Book book, long end) {
+        FormerTotals former = new FormerTotals(sql);
+        boolean hasMigrated = former.apply();
+        for (Map.Entry<String, Long> request : sql.list(
+                "delete from withdrawal where requested <= ? returning wallet, amount",
+                row -> Map.entry(row.getString(1), row.getLong(2)),
+                end)) {
+            String wallet = request.getKey();
+            long micros =
+                    hasMigrated ? Math.min(request.getValue(), former.of(wallet).balance()) : request.getValue();
+            long granted = book.moveUpTo(Kind.AVAILABLE.of(wallet), Kind.WITHDRAWN.of(wallet), micros);
+            if (hasMigrated) {
+                former.add(wallet, new FormerTotals.Part(0, 0, 0, granted));
+            }
+        }
     }
 
     /** The time in which the zone was stopped has no evidence, and becomes one long period. */
@@ -86,7 +113,7 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         return Math.max(regular, idleUntil / periodSeconds * periodSeconds);
     }
 
-    private void charge(Sql sql, Book book, BillingPeriod period, long booked) {
+    private void charge(Sql sql, Book book, BillingPeriod period, long booked, Allowances allowances) {
         Charges charges = new Charges(sql, period);
         Map<BilledProject, List<ChargeLine>> outstanding = charges.outstanding();
         if (outstanding.isEmpty()) {
@@ -94,8 +121,8 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         }
         Map<String, String> payees =
                 payees(sql, outstanding.values().stream().flatMap(List::stream).toList());
-        Allocation allocation =
-                new Allocation(book, zone, key -> payees.getOrDefault(key, key.isEmpty() ? zone.address() : key));
+        Allocation allocation = new Allocation(
+                book, zone, key -> payees.getOrDefault(key, key.isEmpty() ? zone.address() : key), allowances);
         Map<String, Long> limits = new Projects(sql).limitsInForce();
         Map<String, Long> unpaid = charges.unpaid();
         outstanding.forEach((project, lines) -> allocation.charge(

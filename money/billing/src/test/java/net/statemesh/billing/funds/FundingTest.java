@@ -46,7 +46,8 @@ class FundingTest {
                 hourly,
                 3600,
                 200,
-                false);
+                false,
+                WalletLimits.Share.UNLIMITED);
 
         assertThat(funding.next(graceIsOver)).isEqualTo(next);
         assertThat(funding.announcement(next).isEmpty()).isEqualTo(announcement.isEmpty());
@@ -64,7 +65,7 @@ class FundingTest {
         BilledProject project = new BilledProject(
                 "uid", "shop", 0, 0, "ada", 0, OptionalLong.empty(), 0, false, 0, FundingState.FUNDED, 1, selfService);
 
-        assertThat(new Funding(project, 4000, funds, 4000, 3600, 1, false).next(false))
+        assertThat(new Funding(project, 4000, funds, 4000, 3600, 1, false, WalletLimits.Share.UNLIMITED).next(false))
                 .isEqualTo(next);
     }
 
@@ -74,7 +75,8 @@ class FundingTest {
         BilledProject project = new BilledProject(
                 "uid", "shop", 0, 0, "ada", 0, OptionalLong.of(limit), 0, false, 0, FundingState.FUNDED, 1);
 
-        assertThat(new Funding(project, 4000, 99999, 4000, 3600, 1, pausedRecently).next(false))
+        assertThat(new Funding(project, 4000, 99999, 4000, 3600, 1, pausedRecently, WalletLimits.Share.UNLIMITED)
+                        .next(false))
                 .isEqualTo(next);
     }
 

@@ -36,7 +36,7 @@ class AllocationTest {
     }
 
     private static Allocation.Result charge(Book book, String wallet, List<ChargeLine> lines) {
-        Allocation allocation = new Allocation(book, ZONE, key -> key);
+        Allocation allocation = new Allocation(book, ZONE, key -> key, Allowances.unlimited());
         allocation.charge(project(wallet), Long.MAX_VALUE, 0, lines);
         return allocation.finish();
     }
@@ -79,6 +79,24 @@ class AllocationTest {
 
         assertThat(Stream.of("a", "b", "zone").map(wallet -> book.balance(Kind.EARNED.of(wallet))))
                 .containsExactly(45L, 135L, 20L);
+    }
+
+    @Test
+    void aWalletPaysNoMoreThanItsAllowanceAndAWithdrawalPaysLast() {
+        Book book = funded("ada", 1000);
+        book.move(Kind.AVAILABLE.of("ada"), Kind.WITHDRAWING.of("ada"), 900);
+        new Holds(book, ZONE).raise(project("ada"), 50);
+        Allowances allowances = new Allowances(_ -> 250);
+        Allocation allocation = new Allocation(book, ZONE, key -> key, allowances);
+
+        allocation.charge(project("ada"), Long.MAX_VALUE, 0, List.of(line("a", 400)));
+        allocation.finish();
+
+        assertThat(book.sum(Kind.EARNED, "")).isEqualTo(250);
+        assertThat(book.balance(Kind.WITHDRAWING.of("ada"))).isEqualTo(750);
+        assertThat(allowances.refusedProjects()).containsExactly("uid");
+        assertThat(allowances.overLimit(_ -> 399)).containsExactly("ada");
+        assertThat(allowances.overLimit(_ -> 400)).isEmpty();
     }
 
     @Test

@@ -25,7 +25,7 @@ public record Deployment(Transactor home, Transactor foreign, Address token, Pol
         progress.accept("Deploying " + symbol + " and Payments.");
         Word salt = TypedData.hash(Word.of(foreign.chain().id()), vault.toWord());
         Address coin = home.deploy(Token.creation("Bridged " + symbol, symbol, home.address(), 0), salt);
-        return connect(vault, home.deploy(PaymentsContract.creation(coin), Word.ZERO));
+        return connect(vault, PaymentsContract.deployFor(home, coin));
     }
 
     /** Uses the stablecoin of an existing {@code Payments}, whose installer must be the home account. */

@@ -2,6 +2,7 @@
 package net.statemesh.payments.contract;
 
 import java.math.BigInteger;
+import net.statemesh.contracts.Abi;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -23,23 +24,48 @@ public final class DevPayments {
     private DevPayments() {}
 
     /**
-     * Deploys the contracts, opens the zone's pot, and gives its settler MESH. The account receives the whole supply.
+     * Deploys the contracts, opens the zone's pot, and gives its settler MESH. The account receives the whole supply. A zone that has a
+     * first-version pot keeps it, and any other gets one of the second version.
      */
+    public static Pot installCurrent(Transactor account, String zoneName, Address settler) {
+        Address token = deployToken(account);
+        Pot first = new Pot(
+                account.chain().id(),
+                Transactor.addressOf(PaymentsContract.creation(token), Word.ZERO),
+                token,
+                Abi.digest("(address,string)", account.address(), zoneName));
+        boolean keepsFirst = new PaymentsContract(account.chain(), first).exists();
+        return open(account, keepsFirst ? first.payments() : PoolContract.deploy(account, token), zoneName, settler);
+    }
+
+    /** Like {@link #installCurrent}, but the pot is always of the first version. */
     public static Pot install(String rpcUrl, SigningKey account, String zoneName, Address settler) {
         return install(Transactor.shared(Chain.at(rpcUrl), account), zoneName, settler);
     }
 
     public static Pot install(Transactor account, String zoneName, Address settler) {
-        Address payments = deploy(account);
+        return open(account, deploy(account), zoneName, settler);
+    }
+
+    private static Pot open(Transactor account, Address payments, String zoneName, Address settler) {
         fundGas(account, settler);
         Terms terms = new Terms(account.address(), DISPUTE_SECONDS, Terms.DEFAULT_EXIT_DELAY.toSeconds(), DOLLAR);
         return PaymentsContract.open(account, payments, zoneName, settler, HOURLY_CAP_MICROS, terms);
     }
 
+    /** Deploys the stablecoin and the first version of the contract. */
     public static Address deploy(Transactor account) {
-        Address token = account.deploy(
+        return account.deploy(PaymentsContract.creation(deployToken(account)), Word.ZERO);
+    }
+
+    /** Deploys the stablecoin and the second version of the contract, unless the chain has the first one. */
+    public static Address deployCurrent(Transactor account) {
+        return PaymentsContract.deployFor(account, deployToken(account));
+    }
+
+    private static Address deployToken(Transactor account) {
+        return account.deploy(
                 Token.creation("Development Dollar", "devUSD", account.address(), SUPPLY_MICROS), Word.ZERO);
-        return account.deploy(PaymentsContract.creation(token), Word.ZERO);
     }
 
     public static void fundGas(Transactor account, Address service) {

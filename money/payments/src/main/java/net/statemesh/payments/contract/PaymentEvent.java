@@ -3,7 +3,7 @@ package net.statemesh.payments.contract;
 
 import net.statemesh.evm.type.Address;
 
-/** An event of a pot that the ledger must record. */
+/** An event of a first-version pot that the ledger must record. */
 public sealed interface PaymentEvent {
     /** The idempotency key: chain ID, transaction hash and log index. */
     String id();

@@ -10,6 +10,8 @@ import net.statemesh.client.ChainClient;
 import net.statemesh.contracts.Abi;
 import net.statemesh.contracts.AbiValues;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
+import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Artifact;
 import net.statemesh.payments.evm.Call;
@@ -19,7 +21,7 @@ import net.statemesh.payments.evm.Hex;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
 
-/** One pot of the contract {@code Payments}. */
+/** One pot of either version of the contract. {@link PoolContract} has the calls that only the second version has. */
 public record PaymentsContract(Chain chain, Pot pot) {
     public static final Artifact ARTIFACT = Artifact.load(PaymentsContract.class, "Payments");
 
@@ -34,7 +36,7 @@ public record PaymentsContract(Chain chain, Pot pot) {
 
     /**
      * The pot's settings and lifetime totals. The owner is the zero address if the pot does not exist. A raised cap is
-     * reported before it applies.
+     * reported before it applies. A second-version pot has no cap, which is reported as zero.
      */
     public record State(
             Address owner,
@@ -51,16 +53,30 @@ public record PaymentsContract(Chain chain, Pot pot) {
         return ARTIFACT.creation("(address)", token);
     }
 
-    /** Opens a pot, or updates the settler and the cap of one that has the same terms. */
+    /** Returns the token's first-version contract if an earlier release has deployed it, and otherwise deploys the second version. */
+    public static Address deployFor(Transactor account, Address token) {
+        Address first = Transactor.addressOf(creation(token), Word.ZERO);
+        return account.chain().hasCode(first) ? first : PoolContract.deploy(account, token);
+    }
+
+    /** Returns the pot that an owner has opened under a name, or would open. */
+    public static PaymentsContract named(Chain chain, Address payments, Address owner, String name) {
+        Address token = new Contract(chain, payments, ARTIFACT).view("token").asAddress();
+        return new PaymentsContract(
+                chain, new Pot(chain.id(), payments, token, Abi.digest("(address,string)", owner, name)));
+    }
+
+    /** Opens a pot, or updates one that has the same terms. A second-version pot ignores the cap and {@code exitSeconds}. */
     public static Pot open(
             Transactor owner, Address payments, String name, Address settler, long hourlyCapMicros, Terms terms) {
-        Contract contract = new Contract(owner.chain(), payments, ARTIFACT);
-        Pot pot = new Pot(
-                owner.chain().id(),
-                payments,
-                contract.view("token").asAddress(),
-                Abi.digest("(address,string)", owner.address(), name));
-        State state = new PaymentsContract(owner.chain(), pot).state();
+        PaymentsContract opened = named(owner.chain(), payments, owner.address(), name);
+        Contract contract = opened.contract();
+        Pot pot = opened.pot();
+        if (pot.version() == 2) {
+            new PoolContract(opened).open(owner, name, settler, terms);
+            return pot;
+        }
+        State state = opened.state();
         if (state.owner().equals(Address.ZERO)) {
             owner.send(contract.call(
                     "open",
@@ -79,6 +95,16 @@ public record PaymentsContract(Chain chain, Pot pot) {
         return pot;
     }
 
+    /** Returns the pot's second-version calls, or empty for a first-version pot. */
+    public Optional<PoolContract> pool() {
+        return pot.version() == 2 ? Optional.of(new PoolContract(this)) : Optional.empty();
+    }
+
+    /** Returns whether the contract has been deployed and the pot has been opened. */
+    public boolean exists() {
+        return chain.hasCode(pot.payments()) && !state().owner().equals(Address.ZERO);
+    }
+
     public Token token() {
         return new Token(chain, pot.token());
     }
@@ -93,6 +119,10 @@ public record PaymentsContract(Chain chain, Pot pot) {
     }
 
     public State state() {
+        return pool().map(PoolContract::state).orElseGet(this::firstVersionState);
+    }
+
+    private State firstVersionState() {
         AbiValues state = view("potOf");
         AbiValues terms = state.get("terms");
         return new State(
@@ -112,6 +142,10 @@ public record PaymentsContract(Chain chain, Pot pot) {
     }
 
     public Account account(Address wallet) {
+        return pool().map(pool -> pool.account(wallet)).orElseGet(() -> firstVersionAccount(wallet));
+    }
+
+    private Account firstVersionAccount(Address wallet) {
         AbiValues account = view("accountOf", wallet);
         return new Account(
                 account.get("deposited").asLong(),
@@ -122,19 +156,30 @@ public record PaymentsContract(Chain chain, Pot pot) {
 
     /** The newest root, which may be pending. */
     public Optional<PostedRoot> last() {
-        return root(view("rootCount").asLong() - 1);
+        return pool().isPresent()
+                ? pending().or(this::lastFinal)
+                : root(view("rootCount").asLong() - 1);
     }
 
     public Optional<PostedRoot> lastFinal() {
-        return root(view("finalCount").asLong() - 1);
+        return pool().map(pool -> pool.root("lastFinal"))
+                .orElseGet(() -> root(view("finalCount").asLong() - 1));
     }
 
     public Optional<PostedRoot> pending() {
-        return last().filter(root -> root.index() >= view("finalCount").asLong());
+        return pool().map(pool -> pool.root("pendingRoot"))
+                .orElseGet(() ->
+                        last().filter(root -> root.index() >= view("finalCount").asLong()));
     }
 
-    /** The events in a range of blocks, including both ends. */
+    /** Returns the events of a first-version pot in a range of blocks, including both ends. */
     public List<PaymentEvent> events(long fromBlock, long toBlock) {
+        return logs(List.of(DEPOSITED, REQUESTED, CLOSED), fromBlock, toBlock)
+                .map(this::event)
+                .toList();
+    }
+
+    Stream<JsonNode> logs(List<String> topics, long fromBlock, long toBlock) {
         Map<String, Object> filter = Map.of(
                 "address",
                 pot.payments().toString(),
@@ -143,31 +188,44 @@ public record PaymentsContract(Chain chain, Pot pot) {
                 "toBlock",
                 Hex.quantity(toBlock),
                 "topics",
-                List.of(
-                        List.of(DEPOSITED, REQUESTED, CLOSED),
-                        List.of(pot.zone().toString())));
-        return chain.request("eth_getLogs", filter)
-                .valueStream()
-                .map(this::event)
-                .toList();
+                List.of(topics, List.of(pot.zone().toString())));
+        return chain.request("eth_getLogs", filter).valueStream();
+    }
+
+    /** Returns the call with an input that somebody else has encoded. */
+    public Call callWith(Bytes input) {
+        return artifactOf(pot).call(pot.payments(), input);
     }
 
     Contract contract() {
-        return new Contract(chain, pot.payments(), ARTIFACT);
+        return new Contract(chain, pot.payments(), artifactOf(pot));
+    }
+
+    static Artifact artifactOf(Pot pot) {
+        return pot.version() == 2 ? PoolContract.ARTIFACT : ARTIFACT;
+    }
+
+    String idOf(JsonNode log) {
+        return pot.chainId() + ":" + log.path("transactionHash").asText() + ":"
+                + ChainClient.number(log.path("logIndex"));
+    }
+
+    static Address walletOf(JsonNode log) {
+        return Address.of(Hex.word(log.path("topics").path(2).asText()));
+    }
+
+    static long microsOf(JsonNode log) {
+        return ChainClient.number(log.path("data")).longValueExact();
     }
 
     private PaymentEvent event(JsonNode log) {
-        String id = pot.chainId() + ":" + log.path("transactionHash").asText() + ":"
-                + ChainClient.number(log.path("logIndex"));
         String topic = log.path("topics").path(0).asText();
         if (topic.equals(CLOSED)) {
-            return new PaymentEvent.Closed(id);
+            return new PaymentEvent.Closed(idOf(log));
         }
-        Address wallet = Address.of(Hex.word(log.path("topics").path(2).asText()));
-        long micros = ChainClient.number(log.path("data")).longValueExact();
         return topic.equals(DEPOSITED)
-                ? new PaymentEvent.Deposited(id, wallet, micros)
-                : new PaymentEvent.WithdrawalRequested(id, wallet, micros);
+                ? new PaymentEvent.Deposited(idOf(log), walletOf(log), microsOf(log))
+                : new PaymentEvent.WithdrawalRequested(idOf(log), walletOf(log), microsOf(log));
     }
 
     private Optional<PostedRoot> root(long index) {

@@ -15,6 +15,16 @@ public record Pot(long chainId, Address payments, Address token, Word zone) {
         return Json.parse("The description of the pot", json, Pot.class);
     }
 
+    /** Returns 2 for a pot of {@code PaymentsV2}. Any other contract counts as the first version, which does not protect customers. */
+    public int version() {
+        return equals(successor()) ? 2 : 1;
+    }
+
+    /** Returns the second-version pot of the same owner, name and token. It may not have been opened. */
+    public Pot successor() {
+        return new Pot(chainId, PoolContract.addressFor(token), token, zone);
+    }
+
     public String toJson() {
         return Json.tree(this).toString();
     }

@@ -19,7 +19,16 @@ public record SignedCalls(PaymentsContract payments, SigningKey wallet) {
         return calls().setAutoClaim(thresholdMicros).signedBy(wallet);
     }
 
+    public Call setLimit(long hourlyMicros) {
+        return calls().setLimit(hourlyMicros).signedBy(wallet);
+    }
+
+    /** See {@link WalletCalls#deposit(long, long)}. */
+    public Call deposit(long micros, long firstLimitMicros) {
+        return calls().deposit(micros, firstLimitMicros).signedBy(wallet);
+    }
+
     private WalletCalls calls() {
-        return new WalletCalls(payments, wallet.address(), WalletCalls.nextDeadline(payments.chain()));
+        return new WalletCalls(payments, wallet.address(), WalletCalls.nextDeadline(payments));
     }
 }

@@ -59,9 +59,20 @@ public record Token(Contract contract) {
     }
 
     public TypedMessage authorization(Address owner, Address receiver, long micros, long deadline, Word nonce) {
+        return authorization(owner, receiver, micros, 0, deadline, nonce);
+    }
+
+    TypedMessage authorization(
+            Address owner, Address receiver, long micros, long validAfter, long deadline, Word nonce) {
         return new TypedMessage(
                 new TypedData(contract.view("name").asText(), contract.chain().id(), contract.address()),
                 AUTHORIZATION,
-                List.of(owner.toWord(), receiver.toWord(), Word.of(micros), Word.ZERO, Word.of(deadline), nonce));
+                List.of(
+                        owner.toWord(),
+                        receiver.toWord(),
+                        Word.of(micros),
+                        Word.of(validAfter),
+                        Word.of(deadline),
+                        nonce));
     }
 }

@@ -90,6 +90,19 @@ public record Chain(Rpc rpc, String tag) {
         return Bytes.ofHex(explaining(call).call("eth_call", message, tag).asText());
     }
 
+    /** Returns whether a call would succeed now, if an account without any role sent it. */
+    public boolean accepts(Call call) {
+        try {
+            simulate(Address.ZERO, call);
+            return true;
+        } catch (StateMeshException e) {
+            if (!e.code().equals(PaymentErrors.REVERTED)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     JsonNode submit(Bytes signed) {
         Word hash = Keccak256.hash(signed.shared());
         try {

@@ -8,10 +8,18 @@ final class Follower {
     private static final long MAX_BLOCKS = 10_000;
 
     private final PaymentsContract payments;
-    private final SettlementLedger ledger;
+    private final PotLedger ledger;
+    private final Copier copier;
     private long span = MAX_BLOCKS;
 
-    Follower(PaymentsContract payments, SettlementLedger ledger) {
+    /** Copies the events in a range of blocks, including both ends. */
+    @FunctionalInterface
+    interface Copier {
+        void copy(long fromBlock, long toBlock);
+    }
+
+    Follower(PaymentsContract payments, PotLedger ledger, Copier copier) {
+        this.copier = copier;
         this.payments = payments;
         this.ledger = ledger;
     }
@@ -28,7 +36,7 @@ final class Follower {
             long to = Math.min(head, from + span - 1);
             // Halved in advance, in case the node rejects the query as too large.
             span = Math.max(1, (to - from + 1) / 2);
-            ledger.apply(payments.events(from, to), to);
+            copier.copy(from, to);
             span = MAX_BLOCKS;
             from = to + 1;
         }

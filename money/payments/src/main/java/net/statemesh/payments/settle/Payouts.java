@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays the withdrawals and automatic claims of the last final root, one transaction each. A reverted payout waits for
+ * Pays the withdrawals, refunds and automatic claims of the last final root, one transaction each. A reverted payout waits for
  * the next root and blocks no other. One thread calls it.
  */
 final class Payouts {
@@ -32,7 +32,9 @@ final class Payouts {
 
     void step() {
         published.lastFinal().filter(leaves -> !leaves.root().equals(paidRoot)).ifPresent(leaves -> {
-            leaves.all().stream().filter(leaf -> leaf.kind() != Kind.SPENT).forEach(leaf -> pay(leaves, leaf));
+            leaves.all().stream()
+                    .filter(leaf -> leaf.kind() != Kind.SPENT && leaf.kind() != Kind.HELD)
+                    .forEach(leaf -> pay(leaves, leaf));
             paidRoot = leaves.root();
         });
     }
@@ -42,6 +44,10 @@ final class Payouts {
         try {
             if (leaf.kind() == Kind.WITHDRAWN && leaf.totalMicros() > paid.withdrawnMicros()) {
                 account.send(leaves.withdraw(payments, leaf.wallet()));
+            } else if (leaf.kind() == Kind.REFUNDED
+                    && leaf.totalMicros()
+                            > payments.pool().orElseThrow().funds(leaf.wallet()).refundedMicros()) {
+                account.send(leaves.refund(payments, leaf.wallet()));
             } else if (leaf.kind() == Kind.EARNED
                     && paid.autoClaimMicros() > 0
                     && leaf.totalMicros() - paid.claimedMicros() >= paid.autoClaimMicros()) {

@@ -3,11 +3,14 @@ package net.statemesh.payments.settle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClientErrors;
 import net.statemesh.evm.type.Address;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Hex;
 import net.statemesh.payments.evm.Json;
 
@@ -15,7 +18,7 @@ import net.statemesh.payments.evm.Json;
  * Serves the JSON-RPC requests that a relayed claim needs, to callers without credentials. An operator who has left the
  * zone cannot reach its chain. Each request is rebuilt, so a caller can run no other code than the pot's contract.
  */
-record PotReader(PaymentsContract payments) {
+record PotReader(PaymentsContract payments, Optional<Pot> former) {
     private static final long MAX_CALL_GAS = 1_000_000;
 
     record Request(String method, List<JsonNode> params) {}
@@ -46,10 +49,12 @@ record PotReader(PaymentsContract payments) {
     }
 
     private JsonNode call(JsonNode asked) {
-        String contract = payments.pot().payments().toString();
-        if (!asked.path("to").asText().equalsIgnoreCase(contract)) {
-            throw refused("'to' is not the pot's contract, " + contract);
-        }
+        String contract = Stream.concat(Stream.of(payments.pot()), former.stream())
+                .map(pot -> pot.payments().toString())
+                .filter(asked.path("to").asText()::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> refused(
+                        "'to' is not the pot's contract, " + payments.pot().payments()));
         return Json.object()
                 .put("from", Address.ZERO.toString())
                 .put("to", contract)

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds the leaves of posted roots, and keeps the most recently used tree in memory. */
 final class PublishedLeaves {
     private final PaymentsContract payments;
-    private final SettlementLedger ledger;
+    private final PotLedger ledger;
     private @Nullable Leaves cached;
 
-    PublishedLeaves(PaymentsContract payments, SettlementLedger ledger) {
+    PublishedLeaves(PaymentsContract payments, PotLedger ledger) {
         this.payments = payments;
         this.ledger = ledger;
     }

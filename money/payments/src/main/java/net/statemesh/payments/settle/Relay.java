@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
@@ -15,7 +14,6 @@ import net.statemesh.payments.contract.RelayedCall;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
-import net.statemesh.payments.tree.Leaves;
 
 /**
  * Pays the gas of wallets' calls to this pot. The contract checks signatures and proofs, and this class limits the
@@ -24,7 +22,7 @@ import net.statemesh.payments.tree.Leaves;
 final class Relay {
     private static final int MAX_CONCURRENT = 8;
     private static final int MAX_REQUEST_CHARACTERS = 8_192;
-    private static final long MIN_DEPOSIT_MICROS = 10_000;
+    static final long MIN_DEPOSIT_MICROS = 10_000;
 
     record Request(Bytes input) {}
 
@@ -42,35 +40,42 @@ final class Relay {
 
     /** Returns the hash of the successful transaction. */
     String submit(String body) {
-        if (body.length() > MAX_REQUEST_CHARACTERS) {
-            throw refused("it is longer than " + MAX_REQUEST_CHARACTERS + " characters");
-        }
-        Bytes input = Json.parse("The request", body, Request.class).input();
+        Bytes input = inputOf(body);
         if (!slots.tryAcquire()) {
             throw refused(MAX_CONCURRENT + " other requests are in progress");
         }
         try {
             RelayedCall request = accepted(input);
-            Call call = PaymentsContract.ARTIFACT.call(payments.pot().payments(), input);
+            Call call = payments.callWith(input);
             // The simulation comes first, so that invalid calls cannot use up a wallet's quota. Its sender is not the
             // settler, because the contract skips the signature check for the sender's own wallet.
             payments.chain().simulate(Address.ZERO, call);
-            long hour =
-                    Duration.ofSeconds(payments.chain().block().timeSeconds()).toHours();
-            Optional<String> refusal = quota.take(request.wallet(), stakeMicros(request), hour);
-            if (refusal.isPresent()) {
-                throw refused(refusal.get());
-            }
+            takeQuota(request);
             return account.send(call).path("transactionHash").asText();
         } finally {
             slots.release();
         }
     }
 
+    private void takeQuota(RelayedCall request) {
+        long hour = Duration.ofSeconds(payments.chain().block().timeSeconds()).toHours();
+        Optional<String> refusal = quota.take(request.wallet(), request.kind(), stakeMicros(request), hour);
+        if (refusal.isPresent()) {
+            throw refused(refusal.get());
+        }
+    }
+
+    static Bytes inputOf(String body) {
+        if (body.length() > MAX_REQUEST_CHARACTERS) {
+            throw refused("it is longer than " + MAX_REQUEST_CHARACTERS + " characters");
+        }
+        return Json.parse("The request", body, Request.class).input();
+    }
+
     private RelayedCall accepted(Bytes input) {
         RelayedCall request = RelayedCall.parse(payments.pot(), input)
                 .orElseThrow(() -> refused("it is not a call of "
-                        + Stream.of(RelayedCall.Kind.values())
+                        + RelayedCall.kindsOf(payments.pot()).stream()
                                 .map(RelayedCall.Kind::toString)
                                 .collect(Collectors.joining(", "))
                         + " for this zone"));
@@ -93,10 +98,7 @@ final class Relay {
     }
 
     private long earnedMicros(Address wallet) {
-        return published
-                .lastFinal()
-                .map(leaves -> leaves.total(wallet, Leaves.Kind.EARNED))
-                .orElse(0L);
+        return published.lastFinal().map(leaves -> leaves.credited(wallet)).orElse(0L);
     }
 
     private static StateMeshException refused(String reason) {

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.payments.settle;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import net.statemesh.api.error.ErrorKind;
@@ -13,46 +17,66 @@ import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.PoolContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
 
-/** Runs a zone's follower, settler and payouts, and serves its leaves and its relay. */
+/** Settles a zone's pot, and its former pot after a migration. It also serves their leaves and their relays. */
 public final class Settlement implements AutoCloseable {
+    /** The paths of the former pot have this prefix. */
+    public static final String FORMER = "/former";
+
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final String LEAVES = "/leaves/";
 
     /** An HTTP response. */
     public record Response(int status, String json) {}
 
-    final Follower follower;
-    final Settler settler;
-    final Payouts payouts;
-    private final PaymentsContract payments;
-    private final SettlementLedger ledger;
-    private final Relay relay;
+    /** The first-version pot from which a zone has migrated. It is settled for as long as wallets use it. */
+    public record Former(Pot pot, SettlementLedger ledger, MoveLedger moves) {}
+
+    /** Each step runs on its own thread. The keys name them in logs and problems. */
+    final SequencedMap<String, Runnable> steps = new LinkedHashMap<>();
+
+    private final SettledPot current;
+    private final Optional<SettledPot> former;
+    private final Optional<Moves> moves;
     private final Parts loops = new Parts();
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
     Settlement(PaymentsContract payments, SigningKey key, SettlementLedger ledger) {
-        this.payments = payments;
-        this.ledger = ledger;
-        Transactor account = Transactor.exclusive(payments.chain(), key);
-        PublishedLeaves published = new PublishedLeaves(payments, ledger);
-        follower = new Follower(payments, ledger);
-        settler = new Settler(payments, account, ledger, published);
-        payouts = new Payouts(payments, account, published);
-        relay = new Relay(payments, account, published);
+        current = SettledPot.ofFirstVersion(payments, Transactor.exclusive(payments.chain(), key), ledger);
+        former = Optional.empty();
+        moves = Optional.empty();
+        steps.putAll(current.steps(""));
     }
 
-    /** Returns at once, even if the chain is unreachable. No other process may use the settler's key. */
+    Settlement(PoolContract pool, SigningKey key, PoolLedger ledger, Optional<Former> migration) {
+        Chain chain = pool.payments().chain();
+        Transactor account = Transactor.exclusive(chain, key);
+        current = SettledPot.ofSecondVersion(pool, account, ledger);
+        former = migration.map(
+                from -> SettledPot.ofFirstVersion(new PaymentsContract(chain, from.pot()), account, from.ledger()));
+        moves = migration.map(from -> new Moves(pool, account, from.moves()));
+        steps.putAll(current.steps(""));
+        former.ifPresent(pot -> steps.putAll(pot.steps("former-")));
+        moves.ifPresent(all -> steps.put("moves", all::step));
+    }
+
+    /** Settles a first-version pot. It returns at once, even if the chain is unreachable. No other process may use the settler's key. */
     public static Settlement start(String rpcUrl, Pot pot, SigningKey settler, SettlementLedger ledger) {
-        Settlement settlement = new Settlement(new PaymentsContract(Chain.at(rpcUrl), pot), settler, ledger);
-        settlement.repeat("chain-follower", settlement.follower::catchUp);
-        settlement.repeat("settler", settlement.settler::step);
-        settlement.repeat("payouts", settlement.payouts::step);
-        return settlement;
+        return new Settlement(new PaymentsContract(Chain.at(rpcUrl), pot), settler, ledger).started();
+    }
+
+    /** Does the same for a second-version pot. */
+    public static Settlement start(PoolContract pool, SigningKey settler, PoolLedger ledger, Optional<Former> former) {
+        return new Settlement(pool, settler, ledger, former).started();
+    }
+
+    private Settlement started() {
+        steps.forEach(this::repeat);
+        return this;
     }
 
     /** Why the zone is not settling, if it is not. */
@@ -83,31 +107,29 @@ public final class Settlement implements AutoCloseable {
     }
 
     private String route(String method, String path, String body) {
+        if (former.isPresent() && path.startsWith(FORMER + "/")) {
+            return former.get().serve(method, path.substring(FORMER.length()), body);
+        }
         return switch (method + " " + path) {
-            case "GET /pot" -> payments.pot().toJson();
-            case "GET /status" ->
-                Json.object().put("problem", problem().orElse("")).toString();
-            case "GET /leaves" ->
-                leaves(payments.lastFinal().map(root -> root.root().toString()));
-            case "POST /chain" -> new PotReader(payments).read(body).toString();
-            case "POST /relay" ->
-                Json.object().put("transaction", relay.submit(body)).toString();
-            case String request
-            when request.matches("GET " + LEAVES + "0x[0-9a-f]{64}") ->
-                leaves(Optional.of(path.substring(LEAVES.length())));
-            default ->
-                throw PaymentErrors.error(
-                        PaymentErrors.INVALID,
-                        "The request is not GET /pot, /status, /leaves or /leaves/ROOT, or POST /relay or /chain.");
+            case "GET /status" -> status().toString();
+            case "POST /chain" ->
+                new PotReader(
+                                current.payments(),
+                                former.map(pot -> pot.payments().pot()))
+                        .read(body)
+                        .toString();
+            case "POST /move" ->
+                moves.orElseThrow(() -> PaymentErrors.error(
+                                PaymentErrors.INVALID, "The zone has no former pot, so there is nothing to move."))
+                        .accept(body);
+            default -> current.serve(method, path, body);
         };
     }
 
-    private String leaves(Optional<String> root) {
-        return root.flatMap(ledger::leaves)
-                .orElseThrow(() -> PaymentErrors.error(
-                        PaymentErrors.NO_LEAVES,
-                        "The zone has no leaves for " + root.orElse("a final root") + ".",
-                        "statemesh settlement status"));
+    private JsonNode status() {
+        ObjectNode status = Json.object().put("problem", problem().orElse(""));
+        former.ifPresent(pot -> status.set("former", Json.tree(pot.payments().pot())));
+        return status;
     }
 
     private void repeat(String name, Runnable step) {

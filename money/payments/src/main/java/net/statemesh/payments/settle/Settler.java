@@ -14,11 +14,12 @@ import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.tree.Leaves;
 import net.statemesh.payments.tree.Leaves.Kind;
 import net.statemesh.payments.tree.Leaves.Leaf;
+import net.statemesh.payments.tree.RootFaults;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts a root for the last closed period. It waits while a root is pending, and usually skips an unchanged one. Totals
+ * Posts a root for the last closed period of a first-version pot. It waits while a root is pending, and usually skips an unchanged one. Totals
  * are cumulative, so a root also covers all skipped periods. One thread calls it.
  */
 final class Settler {
@@ -88,20 +89,19 @@ final class Settler {
     }
 
     private void check(Leaves next, Optional<PostedRoot> last) {
-        long spent = next.sum(Kind.SPENT);
-        if (next.sum(Kind.EARNED) != spent) {
-            throw blocked("wallets earned " + next.sum(Kind.EARNED) + " micro-dollars but spent " + spent);
+        Optional<String> fault = RootFaults.inSums(next);
+        if (fault.isPresent()) {
+            throw blocked(fault.get());
         }
-        if (Math.addExact(spent, next.sum(Kind.WITHDRAWN)) > payments.state().depositedMicros()) {
+        if (Math.addExact(next.sum(Kind.SPENT), next.sum(Kind.WITHDRAWN))
+                > payments.state().depositedMicros()) {
             throw blocked("wallets spent and withdrew more than the pot has received");
         }
-        // Earlier roots stay claimable, so lowering one wallet's total would leave another wallet unpaid.
-        for (Leaf before :
-                last.flatMap(root -> published.of(root.root())).map(Leaves::all).orElse(List.of())) {
-            if (before.kind() != Kind.SPENT && next.total(before.wallet(), before.kind()) < before.totalMicros()) {
-                throw blocked("a total of " + before.wallet() + " is lower than in the last final root");
-            }
-        }
+        last.flatMap(root -> published.of(root.root()))
+                .flatMap(before -> RootFaults.inChanges(before, next))
+                .ifPresent(reason -> {
+                    throw blocked(reason);
+                });
     }
 
     private void post(Leaves next, long periodEnd) {
@@ -113,7 +113,7 @@ final class Settler {
         LOG.info("Posted the root {} for the period that ends at {}", next.root(), Instant.ofEpochSecond(periodEnd));
     }
 
-    private static StateMeshException blocked(String reason) {
+    static StateMeshException blocked(String reason) {
         return PaymentErrors.error(
                 PaymentErrors.NOT_SETTLING,
                 "The zone cannot settle, because " + reason + ".",

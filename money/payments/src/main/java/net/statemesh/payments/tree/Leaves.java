@@ -21,13 +21,15 @@ import net.statemesh.payments.evm.TypedData;
  * compare that root with the chain.
  */
 public final class Leaves {
-    private static final int VERSION = 1;
-
     /** What a leaf counts. */
     public enum Kind {
         EARNED(0),
         SPENT(1),
-        WITHDRAWN(2);
+        /** Only the first version has these leaves. */
+        WITHDRAWN(2),
+        /** The earnings including the part that the zone holds back. Only the second version has these and the next. */
+        HELD(3),
+        REFUNDED(4);
 
         private final int code;
 
@@ -39,7 +41,7 @@ public final class Leaves {
             return Stream.of(values())
                     .filter(kind -> kind.code == code)
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("the kind " + code + " is not 0, 1 or 2"));
+                    .orElseThrow(() -> new IllegalArgumentException("the kind " + code + " is not from 0 to 4"));
         }
     }
 
@@ -80,9 +82,9 @@ public final class Leaves {
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static Leaves of(Document document) {
-        if (document.version() != VERSION) {
-            throw new IllegalArgumentException(
-                    "its version is " + document.version() + ", but this release reads version " + VERSION);
+        if (document.version() != document.pot().version()) {
+            throw new IllegalArgumentException("its version is " + document.version()
+                    + ", but this release reads version " + document.pot().version() + " for that contract");
         }
         Leaves parsed = new Leaves(
                 document.pot(),
@@ -98,7 +100,7 @@ public final class Leaves {
     @JsonValue
     Document document() {
         return new Document(
-                VERSION,
+                pot.version(),
                 pot,
                 root(),
                 leaves.stream()
@@ -127,6 +129,20 @@ public final class Leaves {
         return totals.getOrDefault(new Key(wallet, kind), 0L);
     }
 
+    /** Returns a wallet's earnings, including the part that the zone holds back. */
+    public long credited(Address wallet) {
+        return Math.max(total(wallet, Kind.EARNED), total(wallet, Kind.HELD));
+    }
+
+    /** Returns the sum of {@link #credited}, which in a correct root is what all wallets have spent, less their refunds. */
+    public long sumCredited() {
+        return leaves.stream()
+                .map(Leaf::wallet)
+                .distinct()
+                .mapToLong(this::credited)
+                .reduce(0, Math::addExact);
+    }
+
     public long sum(Kind kind) {
         return leaves.stream()
                 .filter(leaf -> leaf.kind() == kind)
@@ -144,6 +160,16 @@ public final class Leaves {
 
     public Call withdraw(PaymentsContract payments, Address wallet) {
         return payments.call("withdraw", wallet, total(wallet, Kind.WITHDRAWN), proof(wallet, Kind.WITHDRAWN));
+    }
+
+    /** The contract accepts this call only after the zone has stopped posting roots. */
+    public Call claimHeld(PaymentsContract payments, Address wallet) {
+        return payments.call("claimHeld", wallet, total(wallet, Kind.HELD), proof(wallet, Kind.HELD));
+    }
+
+    public Call refund(PaymentsContract payments, Address wallet) {
+        return payments.call(
+                "refund", List.of(List.of(wallet, total(wallet, Kind.REFUNDED), proof(wallet, Kind.REFUNDED))));
     }
 
     private Word hash(Leaf leaf) {

@@ -9,9 +9,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.contract.DevPayments;
@@ -177,19 +175,6 @@ class SettlementTest {
         assertThat(relay(customer.requestWithdrawal(1))).contains("hourly limit");
         node.advance(3_600);
         assertThat(relay(customer.requestWithdrawal(1))).contains("transaction\":");
-    }
-
-    @Test
-    void manySmallWalletsLeaveTheRelayToThoseWithMoneyAtStake() {
-        RelayQuota quota = new RelayQuota();
-        long admitted = IntStream.range(0, 4000)
-                .filter(i -> quota.take(Address.of(Word.of(i % 200)), 10_000, 1).isEmpty())
-                .count();
-
-        assertThat(admitted).isEqualTo(1000);
-        assertThat(quota.take(CUSTOMER.address(), 1_000_000, 1)).isEmpty();
-        assertThat(quota.take(CUSTOMER.address(), 1_000_000, 1)).isPresent();
-        assertThat(quota.take(CUSTOMER.address(), 2_000_000, 1)).isEmpty();
     }
 
     @Test

@@ -74,7 +74,7 @@ record DevBridgeProcess(String zoneFolder, String accountKey, String homeUrl, De
         committee.fund(foreign);
         committee.fund(home);
         return new Deployment(home, foreign, token, committee.policy(), LOG::info)
-                .forPayments(DevPayments.deploy(home));
+                .forPayments(DevPayments.deployCurrent(home));
     }
 
     private ValidatorProcess startChain(Path folder, Address account) throws IOException {

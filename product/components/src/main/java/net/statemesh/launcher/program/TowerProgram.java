@@ -3,9 +3,14 @@ package net.statemesh.launcher.program;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -119,8 +124,15 @@ public final class TowerProgram implements Program {
     }
 
     private static void run(RoleOptions options) throws InterruptedException {
+        Path file = options.file("--config");
+        TowerConfig config = TowerConfig.read(file);
+        Path settings = Objects.requireNonNull(file.toAbsolutePath().getParent());
         try (RoleLife life = new RoleLife();
-                TowerService _ = TowerService.start(TowerConfig.read(options.file("--config")))) {
+                TowerService _ = TowerService.start(config);
+                Daemon _ = Daemon.start(
+                        "earnings",
+                        Set.of(StateMeshException.class),
+                        new NodeEarningsWatch(config, settings, InstantSource.system()))) {
             life.untilSignalled();
         }
     }

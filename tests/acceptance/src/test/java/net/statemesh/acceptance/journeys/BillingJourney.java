@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import net.statemesh.acceptance.Shell;
 
 /** The owner pays for an application from a wallet and verifies the bill, and the operator of its node claims the earnings. */
 final class BillingJourney extends Journey implements Journey.WithFinish {
@@ -74,6 +77,73 @@ final class BillingJourney extends Journey implements Journey.WithFinish {
 
         assertThat(wallet.sign("bill", "unlink")).contains("no longer pays");
         wallet.sign("bill", "link");
+
+        if (json(owner(), "settlement", "status").path("version").asInt() == 1) {
+            migrate();
+        }
+        assertWalletLimitBinds();
+        assertWatchersFindNothing();
+        long tokens = wallet.tokens(setup.rpc(), token, wallet.address());
+        wallet.sign("wallet", "withdraw", "1.25");
+        eventually(() -> assertThat(balance().path("tokenMicros").asLong()).isEqualTo(tokens + 1_250_000));
+    }
+
+    /** Only a zone that an earlier release has created has a first-version pot. */
+    private void migrate() {
+        assertThat(wallet.statemesh("wallet", "deposit", "1").err()).contains("can take all deposits");
+        eventually(() -> assertThat(balance().path("availableMicros").asLong()).isGreaterThan(DEPOSIT_MICROS));
+        setup.fund("settlement", "migrate", "--rpc=" + setup.rpc());
+        eventually(() -> assertThat(balance().path("formerMicros").asLong()).isPositive());
+
+        long moved = Shell.json(wallet.sign("wallet", "move", "-o", "json"))
+                .path("amountMicros")
+                .asLong();
+
+        assertThat(moved).isGreaterThan(DEPOSIT_MICROS);
+        eventually(
+                () -> assertThat(balance().path("chainBalanceMicros").asLong()).isEqualTo(moved));
+        assertThat(json(owner(), "bill").at("/account/state").asText()).isIn("Funded", "FundsLow");
+        owner().ok("bill", "verify", "--from=2020-01-01");
+
+        if (Files.exists(setup.zone().folder().resolve("bridge/route.json"))) {
+            // The minter of this route can credit only the former pot.
+            setup.fund("bridge", "deposit", "3", "--billing");
+            assertThat(json(setup.admin(), "wallet", "balance")
+                            .path("chainBalanceMicros")
+                            .asLong())
+                    .isEqualTo(3_000_000);
+        }
+    }
+
+    private void assertWalletLimitBinds() throws IOException, InterruptedException {
+        wallet.sign("wallet", "limit", "0.5");
+        JsonNode pot = json(owner(), "settlement", "status").path("pot");
+        String allowance = wallet.cast(
+                setup.rpc(),
+                "call",
+                pot.path("payments").asText(),
+                "allowanceOf(bytes32,address)",
+                pot.path("zone").asText(),
+                wallet.address());
+
+        assertThat(balance().path("hourlyLimitMicros").asLong()).isEqualTo(500_000);
+        assertThat(Long.decode(allowance)).as("what the zone could take now").isLessThan(DEPOSIT_MICROS / 10);
+    }
+
+    /** The owner's watcher verifies the newest root, and the nodes have kept leaves without being asked to. */
+    private void assertWatchersFindNothing() {
+        assertThat(wallet.sign("settlement", "watch", "--once", "--no-dispute")).contains("Nothing is wrong");
+        String node = awaitReplicas(owner(), "paid", 1)
+                .getFirst()
+                .at("/spec/nodeName")
+                .asText();
+        Path copies = setup.zone()
+                .folder()
+                .resolve("nodes/" + node + (setup.engine() == Engine.KUBERNETES ? "/var/lib/statemesh" : "")
+                        + "/tower/settlement");
+        eventually(() -> {
+            assertThat(copies).isDirectoryRecursivelyContaining("glob:**/leaves/0x*.json");
+        });
     }
 
     private void assertSpendLimitRefusesReplicas() {

@@ -25,13 +25,18 @@ final class BridgeJourney extends Journey {
         wallet = Wallet.create(customer);
         foreignRpc = "http://127.0.0.1:"
                 + setup.file("bridge/dev.json").path("rpcPort").asInt();
-        // The customer gets gas and 30 test tokens on the other chain, as the manual describes.
+        // The customer gets gas and 32 test tokens on the other chain, as the manual describes.
         setup.fund("chain", "send", wallet.address(), "1", "--rpc", foreignRpc);
-        setup.fund("bridge", "deposit", "30");
-        setup.fund("bridge", "withdraw", "30", "--to", wallet.address());
+        setup.fund("bridge", "deposit", "32");
+        setup.fund("bridge", "withdraw", "32", "--to", wallet.address());
 
         assertThat(transfer("deposit", 30)).containsPattern("deposit-\\d+ is paid");
         minted = 30;
+
+        transfer("deposit", 2, "--billing");
+        JsonNode balance = json(owner(), "wallet", "balance", wallet.address());
+        assertThat(balance.path("chainBalanceMicros").asLong()).isEqualTo(2 * DOLLAR);
+        assertThat(balance.path("hourlyLimitMicros").asLong()).isEqualTo(2 * DOLLAR / (7 * 24));
         assertThat(setup.admin().statemesh("bridge", "withdraw", "5000").err()).contains("the vault backs only");
     }
 
@@ -58,13 +63,14 @@ final class BridgeJourney extends Journey {
     }
 
     /** A deposit reaches the zone's chain with the customer's login alone, and a withdrawal through a named node. */
-    private String transfer(String direction, int dollars) {
+    private String transfer(String direction, int dollars, String... options) {
         List<String> words = new ArrayList<>(List.of(
                 "bridge",
                 direction,
                 Integer.toString(dollars),
                 "--route=" + setup.zone().folder().resolve("bridge/route.json"),
                 "--foreign-rpc=" + foreignRpc));
+        words.addAll(List.of(options));
         if (direction.equals("withdraw")) {
             words.add("--rpc=" + setup.rpc());
         }

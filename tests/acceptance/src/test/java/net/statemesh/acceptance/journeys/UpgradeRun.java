@@ -45,7 +45,7 @@ abstract class UpgradeRun {
     @BeforeAll
     final void startTheRelease() throws Throwable {
         setup.zone().useProgram(Shell.release().toString());
-        setup.up();
+        setup.up(setup.engine() == Engine.EMBEDDED ? new String[] {"--bridge"} : new String[0]);
         journeys.prepare();
     }
 

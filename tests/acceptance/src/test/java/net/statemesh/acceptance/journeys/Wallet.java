@@ -28,9 +28,16 @@ record Wallet(Customer customer, Path key, String address) {
 
     /** Runs a {@code statemesh} command that signs with this key. */
     String sign(String... arguments) {
-        return customer.actor()
-                .ok(Journey.words(
-                        List.of(arguments), "--key=" + key, "--password-file=" + key.resolveSibling("password")));
+        return customer.actor().ok(withKey(arguments));
+    }
+
+    /** Like {@link #sign}, but returns everything that the command has printed. */
+    Shell.Result statemesh(String... arguments) {
+        return customer.actor().statemesh(withKey(arguments));
+    }
+
+    private String[] withKey(String... arguments) {
+        return Journey.words(List.of(arguments), "--key=" + key, "--password-file=" + key.resolveSibling("password"));
     }
 
     /** Sends a transaction with cast, and returns the receipt. */

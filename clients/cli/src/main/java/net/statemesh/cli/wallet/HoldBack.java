@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.cli.wallet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.billing.BillingApi;
+import net.statemesh.cli.chain.ResultCommand;
+import net.statemesh.payments.evm.Json;
+import picocli.CommandLine.Parameters;
+
+/** {@code settlement hold-back}. */
+final class HoldBack extends ResultCommand {
+    @Parameters(paramLabel = "HOURS", description = "From 0 to 24. A zone holds nothing back until you set this.")
+    private String hours = "";
+
+    HoldBack(Session session) {
+        super(session);
+    }
+
+    @Override
+    public Integer call() {
+        try (BillingApi billing = PotOptions.billingOf(session)) {
+            JsonNode zone = billing.post("/v1/zone/hold-back", Json.object().put("hours", hours));
+            return report(
+                    zone,
+                    "The zone holds earnings back for "
+                            + zone.path("holdBackSeconds").asLong() / 3600 + " hours.");
+        }
+    }
+}

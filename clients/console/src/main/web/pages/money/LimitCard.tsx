@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { WalletSummary } from "../../api/types";
+import { limitWarning } from "../../core/funds";
+import { dollars } from "../../core/money";
+import { FormButton } from "../../ui/actions";
+import { Notice } from "../../ui/feedback";
+import { AmountField } from "../../ui/fields";
+import { Card, Facts } from "../../ui/layout";
+import { connect } from "../../wallet/choice";
+import { amountOf, fund, limitAfter, pay } from "../../wallet/payments";
+import { WalletChoice } from "./WalletChoice";
+
+function Actions({ summary }: { summary: WalletSummary }) {
+  const { wallet, movableMicros, movingMicros } = summary;
+  const setLimit = async (amount?: string) => pay(await connect(wallet), "limit", amountOf(amount)).then(() => "The limit was saved.");
+  const move = async () =>
+    fund(await connect(wallet), "move", summary, movableMicros).then(() => "The zone moves your balance after its next settlement.");
+  return (
+    <>
+      {movableMicros > 0n && movingMicros === 0n && (
+        <FormButton label="Move balance" title="Move to the new pot" submit="Sign and move" work={move}>
+          <p>
+            {dollars(movableMicros)} of your balance is in the zone's former pot, where no limit protects it. One signature moves it, with a
+            limit of {dollars(limitAfter(summary, movableMicros))} per hour. Your projects keep running.
+          </p>
+          <WalletChoice />
+        </FormButton>
+      )}
+      <FormButton label="Set limit" title="Limit what the zone can charge" submit="Sign and save" work={({ amount }) => setLimit(amount)}>
+        <WalletChoice />
+        <AmountField label="Dollars per hour" hint="The limit applies to all projects of the wallet together, including their traffic." />
+      </FormButton>
+    </>
+  );
+}
+
+export function LimitCard({ summary }: { summary: WalletSummary }) {
+  const { hourlyMicros, hourlyLimitMicros, movingMicros } = summary;
+  const warning = limitWarning(hourlyMicros, hourlyLimitMicros);
+  return (
+    <Card title="Hourly limit" actions={<Actions summary={summary} />}>
+      {warning && <Notice tone="warn">{warning}</Notice>}
+      <Facts
+        items={[
+          [
+            "Limit",
+            hourlyLimitMicros === null
+              ? "None yet. A deposit from the bridge pays for nothing until you set one."
+              : dollars(hourlyLimitMicros),
+          ],
+          ["Projects cost", dollars(hourlyMicros)],
+          ["Moving", movingMicros > 0n && `${dollars(movingMicros)} from the zone's former pot`],
+        ]}
+      />
+    </Card>
+  );
+}
