@@ -92,6 +92,7 @@ class PoolCommandsTest {
         assertThat(run(1, open("dev") + " --payments " + payments.pot().payments())
                         .err())
                 .contains("either --token or --payments");
+        assertThat(run(0, "settlement migrate" + AS_CUSTOMER).err()).contains("Nothing was changed");
         assertThat(payments.chain().block()).isEqualTo(before);
     }
 

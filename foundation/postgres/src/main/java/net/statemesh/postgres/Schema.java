@@ -58,6 +58,10 @@ public record Schema(List<String> migrations, List<String> tables) {
         zip.setComment(Integer.toString(version(sql)));
         try {
             for (String table : tables) {
+                // A backup before an upgrade finds the tables of later migrations missing.
+                if (version(sql) < migrations.size() && sql.number("select count(to_regclass(?))", table) == 0) {
+                    continue;
+                }
                 zip.putNextEntry(new ZipEntry(table));
                 sql.copy().copyOut("copy " + table + " to stdout", zip);
             }

@@ -284,8 +284,12 @@ class DependentsTest extends BilledZone {
         close(from);
     }
 
+    /** The test's deposits are not on the chain, so it also states their allowances. */
     private void close(long from) {
-        assertThat(new PeriodClose(ledger, ZONE, _ -> Map.of()).closeNext(from + HOUR, TestLedger.PRICES))
+        Map<String, Long> chargeable =
+                ledger.read(sql -> new Postings(sql).all()).spent();
+        chargeable.replaceAll((_, _) -> Long.MAX_VALUE);
+        assertThat(new PeriodClose(ledger, ZONE, _ -> Map.of()).closeNext(from + HOUR, TestLedger.PRICES, chargeable))
                 .isTrue();
     }
 

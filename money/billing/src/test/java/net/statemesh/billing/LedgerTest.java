@@ -178,7 +178,7 @@ class LedgerTest {
                 insert into period values (%1$d, %1$d + 60, 1000, 0);
                 insert into charge values (%1$d, false, 'uid', 'web', 'node-1', '%2$s', 'CPU', 1000000, 60000, 16, 1, 0)
                 """.formatted(START + 60, TestLedger.NODE.address())));
-        first.dump(store.database, dump);
+        Ledger.SCHEMA.dump(store.database, dump);
 
         ledger = fromDump ? store.recreate(dump) : Ledger.open(store.database, TestLedger.ZONE, dump, NOW);
         use(0);
@@ -269,13 +269,16 @@ class LedgerTest {
         assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 2000, 0, 0));
     }
 
-    @Test
-    void ledgerOfVersion4GoesOnChargingAFirstVersionPotWithoutLimits() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ledgerOfVersion4GoesOnChargingAFirstVersionPotWithoutLimits(boolean fromDump) {
         use(0);
         close(0);
         downgradeToVersion4();
+        Path dump = store.folder.resolve("version-4-" + fromDump);
+        Ledger.SCHEMA.dump(store.database, dump);
 
-        Ledger.SCHEMA.open(store.database, store.folder.resolve("absent"));
+        ledger = fromDump ? store.recreate(dump) : Ledger.open(store.database, TestLedger.ZONE, dump, NOW);
         use(1);
         close(1);
 

@@ -130,7 +130,7 @@ class PoolAccountingTest {
         assertThatThrownBy(() -> refund("a", 1801)).hasMessageContaining("amount is '$0.001801'");
         assertThat(refund("a", 1000)).isTrue();
         assertThat(refund("a", 1000)).isFalse();
-        assertThatThrownBy(() -> refund("a", 1)).hasMessageContaining("a new ID");
+        assertThatThrownBy(() -> refund("a", 1)).hasMessageContaining("id is 'a'");
         zone.use(1);
         zone.assertSettled();
         assertThat(funds().balanceMicros()).isEqualTo(DEPOSIT - 3000);

@@ -87,6 +87,9 @@ abstract class AccountChange implements Callable<Integer> {
             session.console()
                     .progress("A " + path.substring(1, path.length() - 1)
                             + " with this ID was granted before, so nothing was added.");
+        } else if (changed.has("repeated")) {
+            session.console()
+                    .done("Granted " + Amounts.format(Amounts.parse("AMOUNT", body.getOrDefault("amount", ""))) + ".");
         }
         print(changed, () -> new AccountView(changed).print(session.console()));
         return 0;
@@ -291,7 +294,7 @@ abstract class AccountChange implements Callable<Integer> {
             String dollars = Amounts.decimal(Amounts.parsePositive("AMOUNT", amount));
             String key =
                     Objects.requireNonNullElseGet(id, () -> UUID.randomUUID().toString());
-            session.console().progress("The " + noun + " has the ID " + key + ".");
+            session.console().progress("The request for the " + noun + " has the ID " + key + ".");
             return Map.of("id", key, "amount", dollars, "reason", reason);
         }
     }

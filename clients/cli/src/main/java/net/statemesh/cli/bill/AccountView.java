@@ -2,6 +2,7 @@
 package net.statemesh.cli.bill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.price.Amounts;
@@ -73,7 +74,12 @@ record AccountView(JsonNode account) {
                     + ": statemesh bill limit AMOUNT");
         }
         if (funds() >= required && new ProjectFunds(account).isNearWalletLimit()) {
-            steps.add("raise the wallet's hourly limit: statemesh wallet limit AMOUNT --key FILE");
+            long needed = Math.max(0, micros("walletHourly") - micros("hourly"))
+                    + Math.ceilDiv(
+                            required * Duration.ofHours(1).toSeconds(),
+                            2 * account.path("periodSeconds").asLong(1));
+            steps.add("raise the wallet's hourly limit above " + Amounts.format(Math.max(needed, micros("walletLimit")))
+                    + ": statemesh wallet limit AMOUNT --key FILE");
         }
         return steps;
     }

@@ -53,6 +53,10 @@ final class WalletStatement extends ResultCommand {
         lines.add("The wallet " + statement.path("wallet").asText() + " has paid "
                 + Amounts.format(statement.path("paidMicros").asLong()) + " from " + bounds.from() + " to "
                 + bounds.to() + ".");
+        if (statement.path("refundedMicros").asLong() > 0) {
+            lines.add("The zone has refunded "
+                    + Amounts.format(statement.path("refundedMicros").asLong()) + " of all its payments.");
+        }
         for (JsonNode link : statement.path("links")) {
             lines.add("It is linked to the project " + link.path("project").asText() + ", which costs up to "
                     + Amounts.format(link.path("hourlyMicros").asLong()) + " per hour.");

@@ -81,7 +81,7 @@ final class BridgeDeploy extends BridgeCommand {
                 policy,
                 session.console()::progress);
         Route route = payments == null
-                ? deployment.withNewStablecoin(stablecoin.symbol)
+                ? deployment.withCurrentPayments(stablecoin.symbol)
                 : deployment.forPayments(HexArguments.address("--payments", payments));
         Json.write(file, route);
         return report(

@@ -3,6 +3,7 @@ package net.statemesh.cli.bridge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalLong;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.bridge.relay.HttpAttesters;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Option;
 
 /** {@code bridge deposit}. */
 final class BridgeDeposit extends TransferCommand {
+    private static final String NEEDS_LIMIT =
+            "The deposit pays for nothing until the recipient has a limit: statemesh wallet limit AMOUNT";
+
     @Option(
             names = "--billing",
             description = "Credit the recipient's billing balance in the current zone instead of the wallet.")
@@ -29,6 +33,8 @@ final class BridgeDeposit extends TransferCommand {
     /** A minter is tied to one contract for good, so the tokens reach any other pot through the wallet. */
     private boolean goesThroughWallet;
 
+    private boolean setsLimit;
+
     BridgeDeposit(Session session) {
         super(session, Direction.DEPOSIT);
     }
@@ -36,6 +42,21 @@ final class BridgeDeposit extends TransferCommand {
     @Override
     JsonNode send(Sending sending, HttpAttesters attesters, Address recipient, long micros) {
         return sending.deposit(recipient, micros, toBilling ? zone(sending, recipient, micros) : Word.ZERO);
+    }
+
+    /** The limit follows from the amount, so it is set only when that amount has been accepted. */
+    @Override
+    void sent(Sending sending, long micros) {
+        if (!setsLimit) {
+            return;
+        }
+        try (ZonePot zone = new PotOptions().open(session, sending.bridge().home())) {
+            Depositor depositor = new Depositor(session, zone, sending.sender());
+            depositor.setFirstLimit(micros);
+            depositor.showLimit();
+        } catch (StateMeshException e) {
+            session.console().progress("Warning: " + e.sentence() + " " + NEEDS_LIMIT);
+        }
     }
 
     @Override
@@ -79,14 +100,9 @@ final class BridgeDeposit extends TransferCommand {
                             "Nothing was sent, because this route reaches the zone's pot only through your own wallet.",
                             "leave out --to and --wait-minutes 0, or leave out --billing"));
             credited.beforeDeposit(session);
-            if (isOwn) {
-                Depositor depositor = new Depositor(session, credited, sending.sender());
-                depositor.setFirstLimit(micros);
-                depositor.showLimit();
-            } else if (credited.payments().pool().isPresent()) {
-                session.console()
-                        .progress(
-                                "The deposit pays for nothing until the recipient has a limit: statemesh wallet limit AMOUNT");
+            setsLimit = isOwn && credited.payments().pool().isPresent();
+            if (!isOwn && credited.payments().pool().isPresent()) {
+                session.console().progress(NEEDS_LIMIT);
             }
             return credited.payments().pot().zone();
         }

@@ -57,7 +57,10 @@ abstract class TransferCommand extends BridgeCommand {
     /** Returns the receipt on the source chain. */
     abstract JsonNode send(Sending sending, HttpAttesters attesters, Address recipient, long micros);
 
-    /** Called when the command has seen the transfer complete. */
+    /** This is called when the source chain has accepted the transfer. */
+    void sent(Sending sending, long micros) {}
+
+    /** This is called when the command has seen the transfer complete. */
     void arrived(Sending sending, long micros) {}
 
     boolean waits() {
@@ -83,6 +86,7 @@ abstract class TransferCommand extends BridgeCommand {
                     .path("transactionHash")
                     .asText();
             session.console().done("Sent in " + hash + ". The transfer continues if you stop this command.");
+            sent(sending, micros);
             return follow(new Delivery(bridge, attesters), hash, () -> arrived(sending, micros));
         }
     }

@@ -80,6 +80,14 @@ final class Balance extends PotCommand {
                     funds.requestedMicros());
         }
         ledger.ifPresent(found -> {
+            if (found.path("refundedMicros").asLong() > 0) {
+                long refunded = found.path("refundedMicros").asLong();
+                summary.add(
+                        "Refunded",
+                        Amounts.format(refunded) + ", which no longer counts as spent",
+                        "refundedMicros",
+                        refunded);
+            }
             long former = found.path("formerMicros").asLong();
             if (found.path("movingMicros").asLong() > 0) {
                 summary.amount(

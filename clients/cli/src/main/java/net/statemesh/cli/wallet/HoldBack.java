@@ -2,6 +2,7 @@
 package net.statemesh.cli.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.chain.ResultCommand;
@@ -21,10 +22,13 @@ final class HoldBack extends ResultCommand {
     public Integer call() {
         try (BillingApi billing = PotOptions.billingOf(session)) {
             JsonNode zone = billing.post("/v1/zone/hold-back", Json.object().put("hours", hours));
-            return report(
-                    zone,
-                    "The zone holds earnings back for "
-                            + zone.path("holdBackSeconds").asLong() / 3600 + " hours.");
+            return report(zone, "The zone's hold-back is now " + text(zone) + ".");
         }
+    }
+
+    /** Describes the hold-back in the zone's summary. */
+    static String text(JsonNode zone) {
+        long hours = Duration.ofSeconds(zone.path("holdBackSeconds").asLong()).toHours();
+        return hours + (hours == 1 ? " hour" : " hours");
     }
 }

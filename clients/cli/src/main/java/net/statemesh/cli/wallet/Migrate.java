@@ -49,11 +49,14 @@ final class Migrate extends ResultCommand {
         Chain node = new Chain(chain.client(session)::exchange);
         try (ZonePot current = options.open(session, node)) {
             Pot next = current.payments().pot().successor();
-            if (!new PaymentsContract(node, next).exists()) {
+            if (new PaymentsContract(node, next).exists()) {
+                session.console().progress("Nothing was changed, because the zone already has a second-version pot.");
+            } else {
                 open(current, Transactor.shared(node, key.read(session)));
+                session.console()
+                        .progress(
+                                "The new pot is open. Each wallet moves its balance there with: statemesh wallet move");
             }
-            session.console()
-                    .progress("The new pot is open. Each wallet moves its balance there with: statemesh wallet move");
             return report(Json.tree(next), next.toJson());
         }
     }

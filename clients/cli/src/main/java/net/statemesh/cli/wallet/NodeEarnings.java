@@ -117,6 +117,8 @@ final class NodeEarnings implements WorkloadEarnings {
         long paid = claim ? claims.claimEarnings(payee, this::key) : 0;
         if (paid > 0) {
             session.console().done("Paid " + Amounts.format(paid) + " to " + payee + ".");
+        } else if (claim) {
+            session.console().progress("Nothing is due to " + payee + ".");
         }
         Earnings earnings = claims.earnings(payee);
         return new Report(earnings.document(), earnings.text());

@@ -46,6 +46,14 @@ final class SettlementStatus extends PotCommand {
             payments.pool()
                     .ifPresentOrElse(
                             pool -> addPool(summary, pool), () -> summary.amount("Hourly cap", "hourlyCapMicros", cap));
+            pot.billing()
+                    .filter(_ -> payments.pool().isPresent())
+                    .map(api -> api.get("/v1/zone"))
+                    .ifPresent(zone -> summary.add(
+                            "Hold-back",
+                            HoldBack.text(zone),
+                            "holdBackSeconds",
+                            zone.path("holdBackSeconds").asLong()));
             pot.former()
                     .ifPresent(former -> summary.add(
                             "Former pot",

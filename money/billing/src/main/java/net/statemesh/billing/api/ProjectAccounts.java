@@ -69,6 +69,7 @@ public record ProjectAccounts(
                     .put("wallet", wallet)
                     .put("availableMicros", available + withdrawing)
                     .put("formerMicros", new FormerTotals(sql).withdrawable(wallet, book))
+                    .put("refundedMicros", new PotWallets(sql).refunded(wallet))
                     .put("movingMicros", sql.number("select amount from move where wallet = ?", wallet))
                     .put("hourlyMicros", hourlyMicros(sql, wallet))
                     .put(

@@ -13,6 +13,7 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.machine.Json;
 import net.statemesh.postgres.Sql;
@@ -35,6 +36,7 @@ record WalletHolders(ProjectAccounts accounts) {
         return accounts.ledger().read(sql -> {
             ObjectNode statement = Json.object()
                     .put("wallet", wallet)
+                    .put("refundedMicros", new PotWallets(sql).refunded(wallet))
                     .put(
                             "paidMicros",
                             sql.number(

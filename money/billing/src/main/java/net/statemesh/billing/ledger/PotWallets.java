@@ -82,6 +82,10 @@ public record PotWallets(Sql sql) {
         return amounts("select wallet, refunded from pot_wallet where refunded > 0");
     }
 
+    public long refunded(String wallet) {
+        return sql.number("select refunded from pot_wallet where wallet = ?", wallet);
+    }
+
     public void addRefund(String wallet, long micros) {
         change(wallet, "refunded = refunded + ?", micros);
     }

@@ -3,6 +3,7 @@ package net.statemesh.bridge.route;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.contracts.Abi;
 import net.statemesh.evm.type.Address;
@@ -19,13 +20,22 @@ import net.statemesh.payments.evm.TypedData;
 public record Deployment(Transactor home, Transactor foreign, Address token, Policy policy, Consumer<String> progress) {
     private static final String ARGUMENTS = "(address,uint256," + Policy.TYPE + ",address)";
 
-    /** Also deploys a stablecoin without any supply, and its {@code Payments}. */
+    /** Also deploys a stablecoin without any supply, and its {@code PaymentsV2}. A deployment that an earlier release has begun keeps its contract. */
+    public Route withCurrentPayments(String symbol) {
+        return withStablecoin(symbol, coin -> PaymentsContract.deployFor(home, coin));
+    }
+
+    /** Like {@link #withCurrentPayments}, but with the first version of the contract. */
     public Route withNewStablecoin(String symbol) {
+        return withStablecoin(symbol, coin -> home.deploy(PaymentsContract.creation(coin), Word.ZERO));
+    }
+
+    private Route withStablecoin(String symbol, UnaryOperator<Address> paymentsOfCoin) {
         Address vault = vault(Abi.hash(symbol));
         progress.accept("Deploying " + symbol + " and Payments.");
         Word salt = TypedData.hash(Word.of(foreign.chain().id()), vault.toWord());
         Address coin = home.deploy(Token.creation("Bridged " + symbol, symbol, home.address(), 0), salt);
-        return connect(vault, PaymentsContract.deployFor(home, coin));
+        return connect(vault, paymentsOfCoin.apply(coin));
     }
 
     /** Uses the stablecoin of an existing {@code Payments}, whose installer must be the home account. */

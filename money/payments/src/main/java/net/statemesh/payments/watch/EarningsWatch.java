@@ -107,10 +107,11 @@ final class EarningsWatch {
 
     private void record(long total, long now, List<Mark> marks, Consumer<Alert> alerts) {
         long highest = marks.isEmpty() ? 0 : marks.getLast().totalMicros();
-        if (total < highest) {
+        long before = Math.max(highest, creditedMicros);
+        if (total < before) {
             alerts.accept(new Alert(
                     Reason.EARNINGS_REDUCED,
-                    "The zone has taken back " + (highest - total) + " micro-dollars of earnings."));
+                    "The wallet's total earnings have fallen by " + (before - total) + " micro-dollars."));
             marks.replaceAll(mark -> new Mark(mark.time(), Math.min(total, mark.totalMicros())));
         } else if (total > highest
                 && marks.size() < MAX_MARKS

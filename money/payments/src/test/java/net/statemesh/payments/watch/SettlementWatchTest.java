@@ -164,6 +164,25 @@ class SettlementWatchTest implements WatchedZone {
     }
 
     @Test
+    void aRefundThatLowersTheTotalIsReportedOnce() {
+        SettlementWatch watch = ofOperator();
+        zone.ledger.add(new PoolLedger.Totals(OPERATOR.address(), 0, 0, 0, 100));
+        zone.settle(100);
+        check(watch);
+        zone.ledger.add(new PoolLedger.Totals(OPERATOR.address(), 0, 0, -40, -40));
+        zone.ledger.add(new PoolLedger.Totals(CUSTOMER.address(), 0, 40, 0, 0));
+        zone.settle(0);
+
+        assertThat(watch.check(actions::add))
+                .singleElement()
+                .extracting(Alert::text)
+                .asString()
+                .contains("fallen by 40 ");
+        assertThat(check(watch)).isEmpty();
+        assertThat(zone.pool.funds(CUSTOMER.address()).balanceMicros()).isEqualTo(DEPOSIT - 60);
+    }
+
+    @Test
     void withheldLeavesDoNotKeepAnOperatorFromItsEarlierEarnings() {
         zone.settle(100);
         check(ofOperator());

@@ -132,7 +132,12 @@ final class BillingJourney extends Journey implements Journey.WithFinish {
 
     /** The owner's watcher verifies the newest root, and the nodes have kept leaves without being asked to. */
     private void assertWatchersFindNothing() {
-        assertThat(wallet.sign("settlement", "watch", "--once", "--no-dispute")).contains("Nothing is wrong");
+        Shell.Result watch = wallet.statemesh("settlement", "watch", "--once", "--no-dispute", "-o", "json");
+        assertThat(watch.out()).as(watch.err()).contains("alerts");
+        // A watcher that has just started cannot verify the adjustment of an earlier period.
+        assertThat(Shell.json(watch.out()).findValuesAsText("reason"))
+                .as(watch.err())
+                .isSubsetOf("UNVERIFIED_CHARGE");
         String node = awaitReplicas(owner(), "paid", 1)
                 .getFirst()
                 .at("/spec/nodeName")

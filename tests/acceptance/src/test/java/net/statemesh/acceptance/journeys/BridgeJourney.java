@@ -33,6 +33,9 @@ final class BridgeJourney extends Journey {
         assertThat(transfer("deposit", 30)).containsPattern("deposit-\\d+ is paid");
         minted = 30;
 
+        assertThat(wallet.statemesh(command("deposit", 50_000, "--billing")).err())
+                .as("a refused amount, which must not become the limit")
+                .contains("Nothing was sent");
         transfer("deposit", 2, "--billing");
         JsonNode balance = json(owner(), "wallet", "balance", wallet.address());
         assertThat(balance.path("chainBalanceMicros").asLong()).isEqualTo(2 * DOLLAR);
@@ -62,8 +65,12 @@ final class BridgeJourney extends Journey {
                 .isEqualTo("0");
     }
 
-    /** A deposit reaches the zone's chain with the customer's login alone, and a withdrawal through a named node. */
     private String transfer(String direction, int dollars, String... options) {
+        return wallet.sign(command(direction, dollars, options));
+    }
+
+    /** A deposit reaches the zone's chain with the customer's login alone, and a withdrawal through a named node. */
+    private String[] command(String direction, int dollars, String... options) {
         List<String> words = new ArrayList<>(List.of(
                 "bridge",
                 direction,
@@ -74,6 +81,6 @@ final class BridgeJourney extends Journey {
         if (direction.equals("withdraw")) {
             words.add("--rpc=" + setup.rpc());
         }
-        return wallet.sign(words.toArray(String[]::new));
+        return words.toArray(String[]::new);
     }
 }

@@ -11,7 +11,7 @@ import net.statemesh.api.Reason;
  */
 public enum Pause {
     OUT_OF_FUNDS("statemesh-out-of-funds", "is out of funds"),
-    SPEND_LIMIT("statemesh-spend-limit", "has reached its spend limit");
+    SPEND_LIMIT("statemesh-spend-limit", "has reached its spend limit or its wallet's hourly limit");
 
     private final String quota;
     private final String cause;
