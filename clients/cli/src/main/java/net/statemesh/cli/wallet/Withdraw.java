@@ -53,7 +53,7 @@ final class Withdraw extends PotCommand {
             if (!confirmation.despite(session, ledger.flatMap(found -> pauseBy(found, micros)))) {
                 return 1;
             }
-            long fromFormer = pot.payments().pool().isPresent() ? Math.min(micros, withdrawals.fromFormer()) : 0;
+            long fromFormer = pot.payments().pool().isPresent() ? withdrawals.formerPartOf(micros) : 0;
             String hash = "";
             if (fromFormer > 0) {
                 hash = request(pot.requireFormer(), wallet, fromFormer);

@@ -48,7 +48,7 @@ final class Wallets {
                         funds.filter(PoolContract.Funds::hasLimit)
                                 .map(PoolContract.Funds::hourlyLimitMicros)
                                 .orElse(null))
-                .put("withdrawableMicros", withdrawable(new Withdrawals(payments, wallet, Optional.of(summary))))
+                .put("withdrawableMicros", new Withdrawals(payments, wallet, Optional.of(summary)).fromOnePot())
                 .put("movableMicros", movable);
         summary.put("tokenMicros", payments.token().balance(wallet))
                 .put(
@@ -92,21 +92,17 @@ final class Wallets {
         return payment.signOrSend(call, calls.deadline(), signed -> relay(payments, payments, signed));
     }
 
-    /** One signature reaches one pot, so a balance in the former pot is withdrawn first. */
+    /** One signature reaches one pot, so the amount must not exceed what one of them has. */
     private JsonNode withdraw(PaymentsContract payments, Payment payment) {
         Withdrawals withdrawals = new Withdrawals(payments, payment.wallet(), Optional.of(ledger(payment.wallet())));
-        long micros = atMost(payment, withdrawable(withdrawals), "the available balance is");
-        boolean isFormer = withdrawals.fromFormer() > 0;
+        long micros = atMost(payment, withdrawals.fromOnePot(), "the available balance is");
+        boolean isFormer = withdrawals.formerPartOf(micros) > 0;
         PaymentsContract source = isFormer ? withFormer(payments).getLast() : payments;
         WalletCalls calls = callsOf(source, payment);
         return payment.signOrSend(
                 calls.requestWithdrawal(isFormer ? micros : withdrawals.requestFor(micros)),
                 calls.deadline(),
                 signed -> relay(payments, source, signed));
-    }
-
-    private static long withdrawable(Withdrawals withdrawals) {
-        return withdrawals.fromFormer() > 0 ? withdrawals.fromFormer() : withdrawals.available();
     }
 
     private JsonNode move(PaymentsContract payments, Payment payment) {

@@ -30,6 +30,19 @@ public record Withdrawals(PaymentsContract payments, Address wallet, Optional<Js
         return Math.clamp(inLedger("formerMicros", 0), 0, Long.MAX_VALUE / 2);
     }
 
+    /** Returns the most that one request can withdraw. */
+    public long fromOnePot() {
+        return Math.max(fromFormer(), available() - fromFormer());
+    }
+
+    /**
+     * Returns how much of an amount to request from the former pot. Charges use that pot first and would reduce a request for all of it, so
+     * an amount is split only if neither pot covers it.
+     */
+    public long formerPartOf(long micros) {
+        return micros > fromFormer() && micros <= available() - fromFormer() ? 0 : Math.min(micros, fromFormer());
+    }
+
     /** Returns the amount to sign in order to withdraw this much more from the current pot. */
     public long requestFor(long micros) {
         return micros

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import net.statemesh.evm.crypto.SigningKey;
@@ -27,10 +28,14 @@ import net.statemesh.payments.contract.PoolContract;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.contract.SignedCalls;
 import net.statemesh.payments.contract.WalletCalls;
+import net.statemesh.payments.contract.Withdrawals;
 import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Rpc;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PoolSettlementTest {
     private final TestPool zone = new TestPool();
@@ -162,6 +167,15 @@ class PoolSettlementTest {
         zone.node.advance(24 * HOUR);
         zone.settle(0);
         assertThat(payments.pending().orElseThrow().disputed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 1000", "1001, 0", "5000, 0", "5001, 1000"})
+    void aWithdrawalIsSplitOnlyIfNeitherPotCoversIt(long micros, long fromFormer) {
+        JsonNode ledger = Json.object().put("availableMicros", 6000).put("formerMicros", 1000);
+
+        assertThat(new Withdrawals(payments, CUSTOMER.address(), Optional.of(ledger)).formerPartOf(micros))
+                .isEqualTo(fromFormer);
     }
 
     @Test
