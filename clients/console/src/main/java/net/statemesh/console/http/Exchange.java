@@ -31,7 +31,7 @@ import net.statemesh.api.error.StateMeshException;
 
 /**
  * One request and its response. The default headers forbid caching, scripts, framing and use by other origins; a
- * handler can replace them. Only {@link #abort} and {@link #cancel} are thread-safe.
+ * handler can replace them. Only {@link #abort}, {@link #cancel} and {@link #isStreaming} are thread-safe.
  */
 public final class Exchange {
     private static final long WRITE_SECONDS = 60;
@@ -49,6 +49,7 @@ public final class Exchange {
             .set("Referrer-Policy", "same-origin")
             .set("Cache-Control", "no-store");
     private boolean started;
+    private volatile boolean streaming;
     private volatile boolean finished;
 
     Exchange(Channel channel, HttpRequest head, byte[] body) {
@@ -167,6 +168,7 @@ public final class Exchange {
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), response.set("Content-Type", contentType));
         HttpUtil.setTransferEncodingChunked(start, true);
         started = true;
+        streaming = status < HttpResponseStatus.BAD_REQUEST.code();
         awaitWritten(channel.writeAndFlush(start));
     }
 
@@ -193,12 +195,18 @@ public final class Exchange {
         }
     }
 
+    /** Returns whether a WebSocket or a streamed response has begun. An error response does not count. */
+    public boolean isStreaming() {
+        return streaming;
+    }
+
     public boolean wantsWebSocket() {
         return header("Upgrade").equalsIgnoreCase("websocket");
     }
 
     public BinarySocket upgrade(String subprotocol) throws IOException, InterruptedException {
         started = true;
+        streaming = true;
         return BinarySocket.accept(channel, head, subprotocol);
     }
 

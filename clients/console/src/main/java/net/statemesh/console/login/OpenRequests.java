@@ -11,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 
@@ -67,32 +65,35 @@ public final class OpenRequests {
         open.remove(exchange);
     }
 
+    /**
+     * Only a request that the API server has allowed can lose its permission. Any other request stays open, so that
+     * its client receives the API server's refusal.
+     */
     public void endRevoked() {
         Map<Caller, Boolean> valid = new HashMap<>();
-        for (Access access : accesses()) {
+        Map<Access, Boolean> permitted = new HashMap<>();
+        snapshot().forEach((exchange, access) -> {
             if (!valid.computeIfAbsent(access.caller, authenticator::isValid)
-                    || !access.permission
-                            .map(wanted -> authenticator.may(access.caller, wanted))
-                            .orElse(true)) {
-                end(access::equals);
-            }
-        }
-    }
-
-    /** Ends the requests of one login at once. */
-    void end(String login) {
-        end(access -> access.caller.login().equals(login));
-    }
-
-    private synchronized void end(Predicate<Access> ended) {
-        open.forEach((exchange, access) -> {
-            if (ended.test(access)) {
+                    || (exchange.isStreaming() && !permitted.computeIfAbsent(access, this::isPermitted))) {
                 exchange.cancel();
             }
         });
     }
 
-    private synchronized Set<Access> accesses() {
-        return Set.copyOf(open.values());
+    /** Ends the requests of one login at once. */
+    synchronized void end(String login) {
+        open.forEach((exchange, access) -> {
+            if (access.caller.login().equals(login)) {
+                exchange.cancel();
+            }
+        });
+    }
+
+    private boolean isPermitted(Access access) {
+        return access.permission.isEmpty() || authenticator.may(access.caller, access.permission.get());
+    }
+
+    private synchronized Map<Exchange, Access> snapshot() {
+        return Map.copyOf(open);
     }
 }
