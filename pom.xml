@@ -614,6 +614,12 @@
         <classifier>linux64</classifier>
       </dependency>
       <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>2.5.0</version>
+        <classifier>linux-x86_64</classifier>
+      </dependency>
+      <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>1.10</version>
@@ -780,7 +786,7 @@
           <failIfNoTests>false</failIfNoTests>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC ${test.jvm}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm}</argLine>
           <systemPropertyVariables>
             <statemesh.vectors>${statemesh.vectors}</statemesh.vectors>
             <statemesh.seeds>${statemesh.seeds}</statemesh.seeds>

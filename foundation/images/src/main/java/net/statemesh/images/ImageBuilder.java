@@ -10,20 +10,37 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.Deflater;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.NativeCryptography;
 
 /**
  * Builds an image for this machine's architecture from files. The same calls and contents give the same digest on every
  * machine with the same architecture and compression library. It is not thread-safe.
  */
 public final class ImageBuilder {
-    private final List<LayerContents> layers = new ArrayList<>(List.of(new LayerContents()));
+    private final int compressionLevel;
+    private final List<LayerContents> layers = new ArrayList<>();
     private final Map<String, String> environment = new TreeMap<>();
     private final Set<String> exposedPorts = new TreeSet<>();
     private List<String> entrypoint = List.of();
     private List<String> command = List.of();
     private String user = "";
     private String workingDirectory = "/";
+
+    public ImageBuilder() {
+        this(Deflater.DEFAULT_COMPRESSION);
+    }
+
+    private ImageBuilder(int compressionLevel) {
+        this.compressionLevel = compressionLevel;
+        layers.add(new LayerContents(compressionLevel));
+    }
+
+    /** Returns a builder for a large image that a user waits for. Its layers are slightly larger. */
+    public static ImageBuilder withFastCompression() {
+        return new ImageBuilder(Deflater.BEST_SPEED);
+    }
 
     /** Adds a local file. It is read only when the image is packed, and must not change until then. */
     public ImageBuilder file(String path, Path source, int mode) {
@@ -50,7 +67,7 @@ public final class ImageBuilder {
 
     /** Starts a new layer. Unchanged layers are stored and transferred only once. */
     public ImageBuilder nextLayer() {
-        layers.add(new LayerContents());
+        layers.add(new LayerContents(compressionLevel));
         return this;
     }
 
@@ -102,6 +119,7 @@ public final class ImageBuilder {
     /** Packs the layers into files of a new temporary folder; close the image to delete it. */
     public OciImage build() {
         List<LayerContents> filled = layers();
+        NativeCryptography.prepareFor(sizeBytes());
         Path spool = newSpool();
         List<Layer> packed = new ArrayList<>();
         boolean complete = false;
@@ -120,6 +138,11 @@ public final class ImageBuilder {
                 discard(spool, packed.size());
             }
         }
+    }
+
+    /** Returns the size of all files before compression. */
+    long sizeBytes() {
+        return layers.stream().mapToLong(LayerContents::sizeBytes).sum();
     }
 
     /** Returns the non-empty layers. */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.Deflater;
 import net.statemesh.api.error.StateMeshException;
 
 /**
@@ -24,16 +25,16 @@ final class LayerContents {
     private static final char UNREADABLE = '\uFFFD';
 
     private final SortedMap<String, LayerEntry> entries = new TreeMap<>();
-    private final boolean packedAlready;
+    private final int compressionLevel;
     private long sizeBytes;
 
     LayerContents() {
-        this(false);
+        this(Deflater.DEFAULT_COMPRESSION);
     }
 
-    /** With {@code packedAlready}, the layer is stored without compression. */
-    LayerContents(boolean packedAlready) {
-        this.packedAlready = packedAlready;
+    /** The compression level is one of {@link Deflater}'s. */
+    LayerContents(int compressionLevel) {
+        this.compressionLevel = compressionLevel;
     }
 
     void file(String path, byte[] content, int mode) {
@@ -74,8 +75,8 @@ final class LayerContents {
         return entries.isEmpty();
     }
 
-    boolean isPackedAlready() {
-        return packedAlready;
+    int compressionLevel() {
+        return compressionLevel;
     }
 
     /** Returns the entries by path without a leading slash, parents first. */

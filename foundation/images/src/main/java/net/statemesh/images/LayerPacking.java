@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import net.statemesh.api.error.StateMeshException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -47,7 +46,7 @@ final class LayerPacking {
     /** Closes {@code target}, and reports each increment of packed bytes to {@code progress}. */
     static LayerDescriptor pack(LayerContents contents, OutputStream target, LongConsumer progress) throws IOException {
         MeasuredStream compressed = new MeasuredStream(new BufferedOutputStream(target, BUFFER_BYTES));
-        OutputStream gzip = new Gzip(compressed, contents.isPackedAlready());
+        OutputStream gzip = new Gzip(compressed, contents.compressionLevel());
         Digest diffId = archive(contents, gzip, progress);
         return new LayerDescriptor(compressed.digest(), diffId, compressed.sizeBytes());
     }
@@ -123,11 +122,11 @@ final class LayerPacking {
         return header;
     }
 
-    /** Can skip compression, which would take minutes and gain nothing for compressed files. */
+    /** Only a subclass can choose the compression level. */
     private static final class Gzip extends GZIPOutputStream {
-        Gzip(OutputStream target, boolean stored) throws IOException {
+        Gzip(OutputStream target, int level) throws IOException {
             super(target, BUFFER_BYTES);
-            def.setLevel(stored ? Deflater.NO_COMPRESSION : Deflater.DEFAULT_COMPRESSION);
+            def.setLevel(level);
         }
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.machine.NativeCryptography;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +167,7 @@ public final class Registry implements AutoCloseable {
      */
     public SentImage send(ImageBuilder image, String reference, SentImage.Progress progress) {
         ImageReference target = ImageReference.parse(reference);
+        NativeCryptography.prepareFor(image.sizeBytes());
         LayerwisePush push = new LayerwisePush(blobs, target, progress);
         manifest(reference).ifPresent(push::learn);
         List<LayerDescriptor> layers = new ArrayList<>();

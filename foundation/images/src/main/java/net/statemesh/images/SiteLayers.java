@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.Deflater;
 
 /**
  * Distributes a site's files over layers by the hash of their paths, so that a change needs only the affected layers to
@@ -38,7 +39,8 @@ final class SiteLayers {
                     .sum());
             List<LayerContents> own = new ArrayList<>();
             for (int part = 0; part < parts; part++) {
-                own.add(new LayerContents(packed));
+                // Compressing a compressed file again would take minutes and gain nothing.
+                own.add(packed ? new LayerContents(Deflater.NO_COMPRESSION) : new LayerContents());
             }
             files.forEach(
                     file -> own.get(part(file.getKey(), parts)).page(root + "/" + file.getKey(), file.getValue()));

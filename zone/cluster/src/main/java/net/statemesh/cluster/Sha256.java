@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import net.statemesh.machine.NativeCryptography;
 
 /** SHA-256 digests in the lower-case hexadecimal form of {@code sha256sum}. */
 public final class Sha256 {
@@ -19,6 +20,7 @@ public final class Sha256 {
     }
 
     public static String of(Path file) throws IOException {
+        NativeCryptography.prepareFor(Files.size(file));
         MessageDigest digest = digest();
         try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             Files.copy(file, out);

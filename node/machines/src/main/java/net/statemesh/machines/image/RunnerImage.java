@@ -72,7 +72,7 @@ public final class RunnerImage {
         TinyGuest.build(work.resolve("tiny"));
         progress.accept("collecting QEMU and a Java runtime");
         Path java = javaRuntime(work.resolve("java"));
-        ImageBuilder image = new ImageBuilder();
+        ImageBuilder image = ImageBuilder.withFastCompression();
         for (Path file : hostFiles(java)) {
             image.file(file.toString(), file, MODE);
         }

@@ -19,6 +19,9 @@ import net.statemesh.machine.AtomicFile;
 public final class UnsignedJars {
     private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
 
+    /** A runtime that lacks one of the JDK's security providers starts all providers that are listed here to look for it. */
+    private static final String SECURITY_PROVIDERS = "META-INF/services/java.security.Provider";
+
     private UnsignedJars() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -35,7 +38,7 @@ public final class UnsignedJars {
             AtomicFile.replace(jar, out -> {
                 try (JarOutputStream to = new JarOutputStream(out)) {
                     for (JarEntry entry : Collections.list(from.entries())) {
-                        if (!isSignature(entry)) {
+                        if (!isSignature(entry) && !entry.getName().equals(SECURITY_PROVIDERS)) {
                             copy(from, entry, to);
                         }
                     }

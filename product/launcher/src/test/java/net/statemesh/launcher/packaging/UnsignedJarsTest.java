@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarFile;
 import org.bouncycastle.cert.CertException;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,21 @@ class UnsignedJarsTest {
             assertThat(loader.loadClass(SIGNED.getName()).getSigners()).isNull();
             assertThat(file.getManifest().getEntries()).isEmpty();
             assertThat(file.isMultiRelease()).isTrue();
+        }
+    }
+
+    @Test
+    void securityProvidersAreNoLongerListedAsServices() throws Exception {
+        String services = "META-INF/services/java.security.Provider";
+        Path jar = copyJarOf(BouncyCastleProvider.class);
+        try (JarFile before = new JarFile(jar.toFile())) {
+            assertThat(before.getEntry(services)).isNotNull();
+        }
+
+        run();
+
+        try (JarFile after = new JarFile(jar.toFile())) {
+            assertThat(after.getEntry(services)).isNull();
         }
     }
 

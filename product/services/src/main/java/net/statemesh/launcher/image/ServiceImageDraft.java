@@ -24,7 +24,7 @@ final class ServiceImageDraft {
 
     private final Product product;
     private final Path work;
-    private final ImageBuilder image = new ImageBuilder();
+    private final ImageBuilder image = ImageBuilder.withFastCompression();
     private final Set<Path> hostFiles = new HashSet<>();
 
     /** @param work an empty folder, which must remain until the image is pushed */

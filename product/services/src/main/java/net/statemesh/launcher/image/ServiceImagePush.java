@@ -25,20 +25,26 @@ record ServiceImagePush(Product product, ZoneFolder folder, String address, Stri
         String repository = "statemesh-" + recipe.name();
         String reference = repository + ":"
                 + ImageReference.parse(new ProductImage(product).reference()).tag();
-        try (Registry registry = Registry.secure(address, MutualTls.administrator(folder))) {
-            Optional<Digest> present = registry.resolve(reference);
-            Digest digest = present.isPresent() ? present.get() : push(recipe, registry, reference);
-            return zoneRegistry + "/" + repository + "@" + digest;
+        Optional<Digest> present;
+        try (Registry registry = connect()) {
+            present = registry.resolve(reference);
         }
+        return zoneRegistry + "/" + repository + "@" + (present.isPresent() ? present.get() : push(recipe, reference));
     }
 
-    private Digest push(ServiceRecipe recipe, Registry registry, String reference) throws IOException {
+    /** It connects after the image is built, because only a new connection benefits from native cryptography. */
+    private Digest push(ServiceRecipe recipe, String reference) throws IOException {
         try (WorkFolder work = WorkFolder.create()) {
             ServiceImageDraft draft = new ServiceImageDraft(product, work.path());
             recipe.describe(draft);
-            try (OciImage image = draft.builder().build()) {
+            try (OciImage image = draft.builder().build();
+                    Registry registry = connect()) {
                 return registry.push(image, reference);
             }
         }
+    }
+
+    private Registry connect() throws IOException {
+        return Registry.secure(address, MutualTls.administrator(folder));
     }
 }
