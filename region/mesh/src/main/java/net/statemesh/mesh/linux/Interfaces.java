@@ -86,7 +86,9 @@ public record Interfaces(String implementation, int mtuCeiling) {
             try {
                 // A session of its own keeps signals for this process away from it.
                 // Like the kernel's WireGuard, it must not wait behind busy processes.
-                Tool.run("setsid --wait nice -n -15 wireguard-go " + device);
+                // It gets half of the CPUs, because on a small machine its threads mostly wake each other.
+                int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+                Tool.run("setsid --wait nice -n -15 env GOMAXPROCS=" + threads + " wireguard-go " + device);
                 return false;
             } catch (IOException e) {
                 throw new IOException(
