@@ -33,7 +33,8 @@ fetch_junit() {
 
 # usage: junit FOLDER COMMAND ARG...   starts JUnit's launcher in a compiled module, with the options that the root pom.xml gives Surefire
 junit() (
-  local options=("${properties[@]}")
+  # Kubernetes clients and Netty encrypt each key of an in-memory key store, by default with 10,000 rounds of PBKDF2.
+  local options=(-XX:+UseTransparentHugePages -Dkeystore.pkcs12.keyPbeIterationCount=1 "${properties[@]}")
   cd "$root/$1" || exit
   grep -q '<test.jvm/>' pom.xml || options+=(-XX:TieredStopAtLevel=1)
   exec nice -n "${niceness:-0}" timeout --foreground --kill-after=10 "${timeout:-$module_timeout_seconds}" "$JAVA_HOME/bin/java" -ea --enable-native-access=ALL-UNNAMED \

@@ -40,11 +40,13 @@ class ReasonCatalogueTest {
 
     @Test
     void everyReasonIsGivenSomewhere() throws IOException {
-        String sources = sources();
+        Set<String> given = Pattern.compile("\\bReason\\.(\\w+)")
+                .matcher(sources())
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
         Set<String> never = reasons().keySet().stream()
-                .filter(name -> !Pattern.compile("\\bReason\\." + name + "\\b")
-                        .matcher(sources)
-                        .find())
+                .filter(name -> !given.contains(name))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(never).as("reasons that nothing gives").isEmpty();
     }

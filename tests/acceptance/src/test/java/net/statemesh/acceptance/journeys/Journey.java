@@ -30,8 +30,8 @@ abstract class Journey implements AutoCloseable {
     /** This only ends a run that has failed. How fast the zone is belongs in the benchmarks. */
     private static final Duration LIMIT = Duration.ofMinutes(8);
 
-    /** Most checks start a process, so more frequent ones would take the CPU from the zone. */
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    /** Most checks start a JVM, which takes the CPU from the zone. The pause between them grows by a second up to this limit. */
+    private static final int MAX_POLL_SECONDS = 6;
 
     /**
      * How long a replica waits for a connection that must be denied. Kubernetes pings an exec session every five seconds, and a ping
@@ -147,6 +147,6 @@ abstract class Journey implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(POLL_INTERVAL);
+                .pollInterval((polls, _) -> Duration.ofSeconds(Math.min(polls, MAX_POLL_SECONDS)));
     }
 }

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.acceptance.Shell;
@@ -35,10 +38,14 @@ final class Journeys implements AutoCloseable {
     /** Does the administrator's part, while the chain elects the nodes. */
     void prepare() throws Throwable {
         timed("the zone is prepared", () -> {
-            if (all.containsKey(Capability.VMS)) {
-                setup.admin().ok("vms", "enable");
+            try (ExecutorService background = Executors.newSingleThreadExecutor()) {
+                Future<?> registered =
+                        background.submit(() -> all.values().forEach(journey -> journey.customer.register()));
+                if (all.containsKey(Capability.VMS)) {
+                    setup.admin().ok("vms", "enable");
+                }
+                registered.get();
             }
-            all.values().forEach(journey -> journey.customer.register());
             setup.awaitAllElected();
         });
     }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Upgrades a running zone of the last release to this one. The release's own CLI performs the journeys that store something: a volume, a bucket, a
- * file system, a virtual machine, users, and a ledger with a funded pot. The property {@code statemesh.release} names its executable.
+ * file system, a virtual machine, users, and a ledger with a funded pot. The property {@code statemesh.release} names its executable, and
+ * {@code statemesh.journeys} can select some of these journeys.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -39,7 +40,8 @@ abstract class UpgradeRun {
 
     UpgradeRun(Engine engine) {
         setup = Setup.create(engine);
-        journeys = new Journeys(setup, STORED);
+        String selected = System.getProperty("statemesh.journeys", "");
+        journeys = new Journeys(setup, selected.isEmpty() ? STORED : Capability.select(selected, engine));
     }
 
     @BeforeAll
