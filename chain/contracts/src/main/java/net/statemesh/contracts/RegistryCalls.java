@@ -2,6 +2,8 @@
 package net.statemesh.contracts;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.contracts.RegistryEntry.Kind;
 import net.statemesh.contracts.RegistryEntry.Range;
 import net.statemesh.evm.type.Address;
@@ -67,5 +69,17 @@ public final class RegistryCalls {
 
     public static Bytes revoke(String zone, Address nodeKey) {
         return ABI.call("revoke", zone, nodeKey);
+    }
+
+    /** Returns the zone whose owner must send this call, or empty if the call needs another role. */
+    public static Optional<String> ownedZone(Bytes call) {
+        Stream<AbiValues> ofNodes = Stream.of("admit", "revoke")
+                .flatMap(name -> ABI.arguments(name, call).stream())
+                .map(arguments -> arguments.get("zone"));
+        Stream<AbiValues> ofEntries = Stream.of("setEndpoints", "offerOwnership")
+                .flatMap(name -> ABI.arguments(name, call).stream())
+                .filter(arguments -> arguments.get("kind").asInt() == Kind.ZONE.code)
+                .map(arguments -> arguments.get("name"));
+        return Stream.concat(ofNodes, ofEntries).map(AbiValues::asText).findFirst();
     }
 }

@@ -23,7 +23,12 @@ class SolidityTest {
         run(ROOM.resolve("src/main/solidity/compile"), fresh.toString());
 
         for (String contract : List.of(
-                "v1/Faucet.json", "v1/Multicall.json", "v2/Staking.json", "v2/TimeTowers.json", "v2/Registry.json")) {
+                "v1/Faucet.json",
+                "v1/Multicall.json",
+                "v2/Staking.json",
+                "v2/TimeTowers.json",
+                "v2/Registry.json",
+                "ZoneDelegation.json")) {
             assertThat(Files.readString(ROOM.resolve("src/main/resources/net/statemesh/contracts")
                             .resolve(contract)))
                     .as("the checked-in bytecode; regenerate it with: ./build contracts")

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.client.ChainState;
 import net.statemesh.contracts.Admission;
-import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryCalls;
 import net.statemesh.contracts.Tower;
 import net.statemesh.evm.type.Address;
 import picocli.CommandLine.Parameters;
 
-/** {@code chain zones admit} and {@code revoke}. */
+/** {@code chain zones admit}, {@code revoke} and {@code delegate}. */
 final class AdmissionCommands {
     private AdmissionCommands() {}
 
@@ -58,7 +58,7 @@ final class AdmissionCommands {
                 }
             }
             return report(
-                    owner.call(ContractsV2.REGISTRY, RegistryCalls.admit(zone, node, admitted)),
+                    owner.callRegistry(List.of(RegistryCalls.admit(zone, node, admitted))),
                     "Admitted " + node + " to the zone " + zone + ".");
         }
     }
@@ -88,9 +88,37 @@ final class AdmissionCommands {
                         List.of("check the name, or pass the address of the node's key"));
             }
             return report(
-                    owner.call(ContractsV2.REGISTRY, RegistryCalls.revoke(zone, keys.getFirst())),
+                    owner.callRegistry(List.of(RegistryCalls.revoke(zone, keys.getFirst()))),
                     "Revoked the node key " + keys.getFirst()
                             + ". Its tower earns nothing more, and the next election jails it.");
+        }
+    }
+
+    static final class Delegate extends ContractCommand {
+        @Parameters(index = "0", paramLabel = "ZONE", description = "Name of the zone.")
+        private String zone = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "ADDRESS",
+                description = "Account that may admit and revoke the zone's nodes and set its endpoints, or 'none'.")
+        private String delegate = "";
+
+        Delegate(Session session) {
+            super(session);
+        }
+
+        @Override
+        public Integer call() {
+            Address account = delegate.equals("none") ? Address.ZERO : ShowAccount.parse(delegate);
+            Sender owner = sender();
+            new ZoneDelegation(owner.address(), zone).delegateTo(owner, account);
+            return report(
+                    JsonNodeFactory.instance.objectNode().put("zone", zone).put("delegate", account.toString()),
+                    "The zone " + zone
+                            + (account.equals(Address.ZERO)
+                                    ? " has no delegate."
+                                    : " has the delegate " + account + "."));
         }
     }
 }

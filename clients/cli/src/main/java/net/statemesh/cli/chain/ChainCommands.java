@@ -79,7 +79,9 @@ public final class ChainCommands {
                         "Accept the ownership of a zone.",
                         session -> new OwnershipCommands.AcceptEntry(session, Kind.ZONE)),
                 leaf("admit", "Allow a node to build a tower in your zone.", AdmissionCommands.Admit::new),
-                leaf("revoke", "Withdraw a node's admission.", AdmissionCommands.Revoke::new));
+                leaf("revoke", "Withdraw a node's admission.", AdmissionCommands.Revoke::new),
+                CommandEntry.leaf(
+                        "delegate", "Let another key admit the nodes of your zone.", AdmissionCommands.Delegate::new));
     }
 
     private static CommandEntry tower() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
-import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryCalls;
 import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.contracts.RegistryEntry.Kind;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code create} and {@code update} for regions and zones. All changes of a command are one transaction. */
+/** {@code create} and {@code update} for regions and zones.  */
 abstract class EditEntry extends ContractCommand {
     private final Kind kind;
 
@@ -71,7 +70,7 @@ abstract class EditEntry extends ContractCommand {
                     "statemesh chain " + noun + "s update --help");
         }
         Sender sender = sender();
-        ObjectNode result = sender.call(ContractsV2.REGISTRY, RegistryCalls.multicall(calls));
+        ObjectNode result = sender.callRegistry(calls);
         RegistryEntry entry = sender.state().registry().find(kind, name).orElseThrow();
         if (owner != null) {
             session.console()

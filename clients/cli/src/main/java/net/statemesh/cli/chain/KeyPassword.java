@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Mixin: {@code --password-file}. A password is never an argument, because every user of the machine can read arguments. */
-final class KeyPassword {
+public final class KeyPassword {
     private static final int MIN_CHARACTERS = 12;
 
     @Option(
@@ -26,7 +26,7 @@ final class KeyPassword {
     /** Cached for all keys of the command, because the file may be a pipe. */
     private @Nullable String fromFile;
 
-    SigningKey unlock(Session session, Path key) {
+    public SigningKey unlock(Session session, Path key) {
         return KeyFile.read(
                 key, () -> existing(session, key), session.environment().err()::println);
     }

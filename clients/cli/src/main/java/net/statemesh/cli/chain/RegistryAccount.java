@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
 import net.statemesh.cli.Session;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
-import net.statemesh.client.Submission;
-import net.statemesh.contracts.ContractsV2;
-import net.statemesh.contracts.RegistryCalls;
+import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.directory.Registration;
 import net.statemesh.directory.ZoneRegistry;
 import net.statemesh.evm.crypto.SigningKey;
@@ -28,7 +24,15 @@ public final class RegistryAccount {
         private final AccountKey key = new AccountKey();
 
         public RegistryAccount open(Session session, ChainClient chain) {
-            return new RegistryAccount(session, chain, key.read(session));
+            return new RegistryAccount(session, chain, read(session));
+        }
+
+        public SigningKey read(Session session) {
+            return key.read(session);
+        }
+
+        public boolean isNamed() {
+            return key.isNamed();
         }
     }
 
@@ -40,23 +44,36 @@ public final class RegistryAccount {
         return sender.state();
     }
 
-    /** Starts a change from the registry's latest state. */
+    /** Starts a change from the registry's latest state, in which the zones that the account has delegated count as its own. */
     public Registration begin() {
-        return new Registration(ZoneRegistry.read(state()), sender.address());
+        ZoneRegistry registry = ZoneRegistry.read(state());
+        List<RegistryEntry> zones = registry.zones().stream()
+                .map(zone -> sender.hasDelegated(zone)
+                        ? new RegistryEntry(
+                                zone.name(),
+                                zone.region(),
+                                sender.address(),
+                                zone.isLive(),
+                                zone.endpoints(),
+                                zone.ranges())
+                        : zone)
+                .toList();
+        return new Registration(new ZoneRegistry(registry.regions(), zones), sender.address());
+    }
+
+    /** Lets another account admit the nodes of this account's zone, and set its endpoints. */
+    public void delegate(String zone, Address delegate) {
+        new ZoneDelegation(sender.address(), zone).delegateTo(sender, delegate);
     }
 
     /** Throws if the registry would refuse these calls. It changes nothing. */
     public void check(List<Bytes> calls) {
-        Optional<Address> to = Optional.of(ContractsV2.REGISTRY.address());
-        JsonNode call = Submission.message(sender.address(), to, BigInteger.ZERO, RegistryCalls.multicall(calls));
-        sender.client().call("eth_call", call, "latest");
+        sender.checkRegistry(calls);
     }
 
-    /** Makes all calls or none, and waits for the result. */
+    /** Makes the calls, and waits for the result. */
     public void send(List<Bytes> calls) {
-        if (!calls.isEmpty()) {
-            sender.call(ContractsV2.REGISTRY, RegistryCalls.multicall(calls));
-        }
+        sender.callRegistry(calls);
     }
 
     public void pay(Address recipient, BigInteger wei) {
