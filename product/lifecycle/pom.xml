@@ -99,6 +99,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>payments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>services</artifactId>
     </dependency>
     <dependency>

@@ -4,6 +4,7 @@ package net.statemesh.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 
 /**
@@ -14,7 +15,7 @@ public final class TowerRegistry {
     /** Longer than the default block interval. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(6);
 
-    private final List<ChainClient> nodes;
+    private final Supplier<List<String>> urls;
     private final LongSupplier nanos;
     private int current;
     private long block = -1;
@@ -25,8 +26,17 @@ public final class TowerRegistry {
     }
 
     TowerRegistry(List<String> urls, LongSupplier nanos) {
-        this.nodes = urls.stream().map(ChainClient::new).toList();
+        this(() -> urls, nanos);
+    }
+
+    private TowerRegistry(Supplier<List<String>> urls, LongSupplier nanos) {
+        this.urls = urls;
         this.nanos = nanos;
+    }
+
+    /** Returns a registry that asks for the current URLs at each call. */
+    public static TowerRegistry following(Supplier<List<String>> urls) {
+        return new TowerRegistry(urls, System::nanoTime);
     }
 
     /**
@@ -34,9 +44,11 @@ public final class TowerRegistry {
      * it throws the last failure.
      */
     public ChainState now() {
+        List<String> nodes = urls.get();
         for (int left = nodes.size() - 1; ; left--) {
             try {
-                ChainState state = ChainState.at(nodes.get(current));
+                current %= nodes.size();
+                ChainState state = ChainState.at(new ChainClient(nodes.get(current)));
                 trackProgress(state.block());
                 return state;
             } catch (StateMeshException e) {
@@ -58,6 +70,6 @@ public final class TowerRegistry {
     }
 
     private void failOver() {
-        current = (current + 1) % nodes.size();
+        current++;
     }
 }

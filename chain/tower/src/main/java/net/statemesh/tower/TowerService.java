@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.daemon.Daemon;
@@ -31,11 +32,11 @@ public final class TowerService implements AutoCloseable {
     private final Parts parts = new Parts();
     private final TowerHealth health = new TowerHealth();
 
-    private TowerService(TowerConfig config) throws IOException {
+    private TowerService(TowerConfig config, Supplier<List<String>> rpc) throws IOException {
         try {
             Prover prover = parts.keep(new Prover(parts.keep(TowerFolder.open(config.folder()))));
             TowerBuilder builder = new TowerBuilder(new Operator(config), prover::begin, health);
-            TowerRegistry registry = new TowerRegistry(config.rpc());
+            TowerRegistry registry = TowerRegistry.following(rpc);
             // Each turn may search for a prime, which takes up to some hundred milliseconds.
             parts.keep(Daemon.startOnPlatformThread("tower", Set.of(), () -> turn(builder, registry)));
             Optional<InetSocketAddress> status =
@@ -53,8 +54,13 @@ public final class TowerService implements AutoCloseable {
 
     /** Starts the service, even if the chain is unreachable. */
     public static TowerService start(TowerConfig config) {
+        return start(config, config::rpc);
+    }
+
+    /** Starts the service with URLs of chain nodes that can change while it runs. */
+    public static TowerService start(TowerConfig config, Supplier<List<String>> rpc) {
         try {
-            return new TowerService(config);
+            return new TowerService(config, rpc);
         } catch (IOException e) {
             throw new StateMeshException(
                     TowerErrors.BAD_CONFIG,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ import net.statemesh.ledger.store.InMemoryStore;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.validator.core.Network;
 import net.statemesh.validator.core.Recovery;
+import net.statemesh.validator.genesis.NetworkAccess;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.node.ValidatorNode;
@@ -96,12 +98,17 @@ public final class NetworkFiles {
                 ValidatorErrors.BAD_RECOVERY, "The recovery was not added.", List.of(problem), List.of(next));
     }
 
-    /** Replaces the file atomically. It holds no secrets, and the node's own user has to read it. */
+    /** Keeps the peers and the billing terms of an existing file. */
     public static void write(Path file, NetworkDescription network) {
+        write(file, network, Files.exists(file) ? NetworkFile.readAccess(file) : NetworkAccess.NONE);
+    }
+
+    /** Replaces the file atomically. It holds no secrets, and the node's own user has to read it. */
+    public static void write(Path file, NetworkDescription network, NetworkAccess access) {
         try {
             AtomicFile.replace(
                     file,
-                    (NetworkFile.toJson(network) + "\n").getBytes(StandardCharsets.UTF_8),
+                    (NetworkFile.toJson(network, access) + "\n").getBytes(StandardCharsets.UTF_8),
                     AtomicFile.READABLE_BY_ALL);
         } catch (IOException e) {
             throw new StateMeshException(

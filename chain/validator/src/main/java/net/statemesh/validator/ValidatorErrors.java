@@ -27,5 +27,8 @@ public final class ValidatorErrors {
     /** A recovery from a lost quorum was refused. */
     public static final ErrorCode BAD_RECOVERY = new ErrorCode("SM-CHAIN-061", ErrorKind.USER);
 
+    /** A machine cannot connect to a network, or cannot catch up with it. */
+    public static final ErrorCode CANNOT_JOIN = new ErrorCode("SM-CHAIN-062", ErrorKind.USER);
+
     private ValidatorErrors() {}
 }

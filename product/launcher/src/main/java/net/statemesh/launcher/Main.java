@@ -13,9 +13,12 @@ import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.output.ErrorPage;
 import net.statemesh.launcher.command.ChainGenesisCommand;
+import net.statemesh.launcher.command.ChainJoinCommand;
+import net.statemesh.launcher.command.ChainPublishCommand;
 import net.statemesh.launcher.command.ChainRecoverCommand;
 import net.statemesh.launcher.command.ChainRollbackCommand;
 import net.statemesh.launcher.command.ComponentLogsCommand;
+import net.statemesh.launcher.command.DevNodeAdd;
 import net.statemesh.launcher.command.DevNodeExec;
 import net.statemesh.launcher.command.DevNodeIsolate;
 import net.statemesh.launcher.command.DevNodeKill;
@@ -122,6 +125,12 @@ public final class Main {
                         CommandEntry.leaf(
                                 "genesis", "Create or check the file of a new network.", ChainGenesisCommand::new),
                         CommandEntry.leaf(
+                                "join",
+                                "Make this machine a validator or full node of a network.",
+                                ChainJoinCommand::new),
+                        CommandEntry.leaf(
+                                "publish", "Add peers and billing terms to a network file.", ChainPublishCommand::new),
+                        CommandEntry.leaf(
                                 "recover", "Continue a chain that has lost its quorum.", ChainRecoverCommand::new),
                         CommandEntry.leaf(
                                 "rollback",
@@ -142,6 +151,10 @@ public final class Main {
                                         "stop-tower",
                                         "Stop the Tower Service of a virtual node.",
                                         DevNodeStopTower::new),
+                                CommandEntry.leaf(
+                                        "add",
+                                        "Add an empty machine to a zone of --engine kubernetes.",
+                                        DevNodeAdd::new),
                                 CommandEntry.leaf(
                                         "start", "Power on and reconnect a virtual node.", DevNodeStart::new))),
                 CommandEntry.group(

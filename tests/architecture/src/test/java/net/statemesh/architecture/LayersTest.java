@@ -94,7 +94,7 @@ class LayersTest {
             node-join: host control components api cli client cluster contracts deploy errors evm identity images join \
                 machine mesh mounts network node tower
             lifecycle: host services control components api billing bridge cli client cluster contracts daemon deploy \
-                directory errors evm gateway identity join kube-embedded machine node tower validator volumes
+                directory errors evm gateway identity join kube-embedded machine node payments tower validator volumes
             launcher: host services control components node-join lifecycle api cli client cluster contracts daemon \
                 datapath deploy errors evm files gateway identity images join machine mesh network node payments \
                 s3-client storage tower validator zone

@@ -26,12 +26,28 @@ public final class DevNetwork {
      * in each 5-second slot, and earns at most 0.01 MESH for it. A proof takes only milliseconds to compute, because in
      * a local zone three towers share one machine with all other components.
      */
-    private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(
-            512,
-            coins(1),
-            new TowerRules(5, 2, 6, 5_000, 5_000, 1, 100, 17_280, 5_000, coins(1), Word.of(10_000_000_000_000_000L)));
+    private static final NetworkDescription.Towers TOWERS = towers(5, 6);
 
     private DevNetwork() {}
+
+    /** Returns the rules for Time Towers with slots of this length. */
+    public static NetworkDescription.Towers towers(int slotSeconds, int minEpochSlots) {
+        return new NetworkDescription.Towers(
+                512,
+                coins(1),
+                new TowerRules(
+                        slotSeconds,
+                        2,
+                        minEpochSlots,
+                        5_000,
+                        5_000,
+                        1,
+                        100,
+                        17_280,
+                        5_000,
+                        coins(1),
+                        Word.of(10_000_000_000_000_000L)));
+    }
 
     /** Converts MESH to wei. */
     public static Word coins(long count) {

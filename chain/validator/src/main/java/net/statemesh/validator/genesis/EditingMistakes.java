@@ -46,7 +46,7 @@ final class EditingMistakes {
                 .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
                 .collect(Collectors.joining());
         JsonNode value = document.at(pointer);
-        return pointer + ": "
+        return (pointer.isEmpty() ? "" : pointer + ": ")
                 + switch (refusal) {
                     case UnrecognizedPropertyException unknown ->
                         "the field is unknown; accepted: "

@@ -103,6 +103,19 @@ public final class NetworkFile {
         return checked(file, describe(file, fields, strict));
     }
 
+    public static NetworkAccess readAccess(Path file) {
+        ObjectNode fields = parse(file, JSON.reader());
+        requireInRange(file, "", fields);
+        return access(file, fields, JSON.reader());
+    }
+
+    private static NetworkAccess access(Path file, ObjectNode all, ObjectReader reader) {
+        ObjectNode fields = all.objectNode();
+        fields.set("peers", all.has("peers") ? all.get("peers") : all.arrayNode());
+        fields.set("billing", all.get("billing"));
+        return convert(file, fields, reader, NetworkAccess.class);
+    }
+
     /** Returns the network if its rules can work. */
     public static NetworkDescription checked(Path file, NetworkDescription network) {
         List<String> problems = NetworkChecks.problems(network);
@@ -130,6 +143,8 @@ public final class NetworkFile {
 
     private static NetworkDescription describe(Path file, ObjectNode fields, ObjectReader reader) {
         requireInRange(file, "", fields);
+        NetworkAccess _ = access(file, fields, reader);
+        fields.remove(List.of("peers", "billing"));
         fields.putIfAbsent("towers", fields.nullNode()); // Version 1 had no towers.
         fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
         fields.putIfAbsent("recoveries", fields.arrayNode());
@@ -141,8 +156,12 @@ public final class NetworkFile {
                     "/protocolVersion is " + fields.path("protocolVersion") + "; this release supports 1 to "
                             + Protocol.LATEST);
         }
+        return convert(file, fields, reader, NetworkDescription.class);
+    }
+
+    private static <T> T convert(Path file, ObjectNode fields, ObjectReader reader, Class<T> type) {
         try {
-            return reader.treeToValue(fields, NetworkDescription.class);
+            return reader.treeToValue(fields, type);
         } catch (JsonMappingException e) {
             throw wrong(file, EditingMistakes.explain(e, fields));
         } catch (JacksonException e) {
@@ -190,6 +209,10 @@ public final class NetworkFile {
     }
 
     public static String toJson(NetworkDescription network) {
+        return toJson(network, NetworkAccess.NONE);
+    }
+
+    public static String toJson(NetworkDescription network, NetworkAccess access) {
         ObjectNode fields = JSON.valueToTree(network);
         // Releases that know only protocol version 1 reject these fields.
         if (network.protocolVersion() == Protocol.V1) {
@@ -200,6 +223,12 @@ public final class NetworkFile {
         }
         if (network.recoveries().isEmpty()) {
             fields.remove("recoveries");
+        }
+        if (!access.peers().isEmpty()) {
+            fields.set("peers", JSON.valueToTree(access.peers()));
+        }
+        if (access.billing() != null) {
+            fields.set("billing", JSON.valueToTree(access.billing()));
         }
         return Json.indented(JSON, fields);
     }

@@ -63,7 +63,7 @@ public final class DevPayments {
         return PaymentsContract.deployFor(account, deployToken(account));
     }
 
-    private static Address deployToken(Transactor account) {
+    public static Address deployToken(Transactor account) {
         return account.deploy(
                 Token.creation("Development Dollar", "devUSD", account.address(), SUPPLY_MICROS), Word.ZERO);
     }
@@ -80,6 +80,16 @@ public final class DevPayments {
         long missing = totalMicros - payments.account(account.address()).depositedMicros();
         if (missing > 0) {
             Transactor.shared(payments.chain(), account).send(new SignedCalls(payments, account).deposit(missing));
+        }
+    }
+
+    /** Raises the lifetime deposits of another wallet to a total. */
+    public static void sponsorUpTo(Transactor account, Pot pot, Address wallet, long totalMicros) {
+        PaymentsContract payments = new PaymentsContract(account.chain(), pot);
+        long missing = totalMicros - payments.account(wallet).depositedMicros();
+        if (missing > 0) {
+            new Token(account.chain(), pot.token()).allow(account, pot.payments(), BigInteger.valueOf(missing));
+            account.send(payments.call("deposit", wallet, missing));
         }
     }
 }

@@ -69,7 +69,7 @@ public record PoolContract(PaymentsContract payments) {
     }
 
     /** The address follows from the bytecode and the token, so a zone cannot pass another contract off as this one. */
-    static Address addressFor(Address token) {
+    public static Address addressFor(Address token) {
         Address address = lastAddress.get(token);
         if (address == null) {
             address = Transactor.addressOf(creation(token), Word.ZERO);

@@ -11,6 +11,9 @@ record ChainRetention(long statesKept, int epochsKept, int snapshotEpochs, long 
     /** On an idle chain, about four hours of states, and a day of events and blocks. */
     static final ChainRetention NEW_ZONE = new ChainRetention(10_000, 1_440, 0, 60_000);
 
+    /** It keeps all blocks, because billing reads deposits from their logs after an outage of any length. */
+    static final ChainRetention FULL_NODE = new ChainRetention(10_000, 180, 0, 0);
+
     static final ChainRetention EVERYTHING = new ChainRetention(0, 0, 0, 0);
 
     /** The values in the validator's configuration stay, so an existing store loses history only if its owner asks for that. */

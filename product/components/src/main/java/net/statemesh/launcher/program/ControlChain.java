@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.client.KeyFile;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
@@ -26,7 +27,7 @@ import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.gossip.NodeKey;
 import net.statemesh.validator.gossip.PeerAddress;
 
-/** The validator of a zone's own chain, or a follower that can replace it. Nodes and masters reach its RPC through the mesh. */
+/** The validator of a zone's own chain, a follower that can replace it, or a full node of a shared network. Nodes and masters reach its RPC through the mesh. */
 record ControlChain(ControlMachine machine) {
     private static final ValidatorRecord VALIDATOR =
             new ValidatorRecord(OwnChain.NODE, ControlMachine.CHAIN_PORT, 5050, 19_632);
@@ -50,6 +51,10 @@ record ControlChain(ControlMachine machine) {
                 .readyUnless(this::missing);
     }
 
+    private boolean isFullNode() {
+        return OwnChain.hasFullNodes(machine.settings());
+    }
+
     private Path home() {
         return machine.home(NAME).resolve(VALIDATOR.name());
     }
@@ -60,7 +65,7 @@ record ControlChain(ControlMachine machine) {
         OwnChain chain = new OwnChain(folder);
         Path key = chain.validatorKey();
         installGossipKey(home);
-        if (Files.notExists(folder.network())) {
+        if (!isFullNode() && Files.notExists(folder.network())) {
             PrivateFile.write(
                     folder.network(),
                     NetworkFile.toJson(DevNetwork.of(
@@ -74,7 +79,8 @@ record ControlChain(ControlMachine machine) {
         }
         JsonFile.write(folder.chainJson(), ChainRecord.of(List.of(VALIDATOR)).withElections(true));
         Path config = chain.config();
-        ChainRetention retention = ChainRetention.of(config);
+        ChainRetention retention =
+                isFullNode() && Files.notExists(config) ? ChainRetention.FULL_NODE : ChainRetention.of(config);
         // The chain has a faucet, so anyone who reaches it can afford a stake. It therefore does not listen on the
         // public address.
         String rpc = "127.0.0.1:" + VALIDATOR.rpcPort() + "," + machine.meshAddress() + ":" + VALIDATOR.rpcPort();
@@ -85,9 +91,11 @@ record ControlChain(ControlMachine machine) {
                                 folder.network(),
                                 machine.record().ownChain() ? key : null,
                                 machine.meshAddress() + ":" + VALIDATOR.gossipPort(),
-                                machine.meshAddress(),
-                                machine.record().peers().stream()
-                                        .map(this::peerAddress)
+                                isFullNode() ? null : machine.meshAddress(),
+                                Stream.concat(
+                                                NetworkFile.readAccess(folder.network()).peers().stream(),
+                                                machine.record().peers().stream()
+                                                        .map(this::peerAddress))
                                         .toList(),
                                 rpc,
                                 ValidatorConfig.DEFAULT_METHODS,
@@ -124,6 +132,6 @@ record ControlChain(ControlMachine machine) {
         return machine.record().ownChain()
                 ? ControlComponent.unlessListening("127.0.0.1", VALIDATOR.rpcPort())
                 : HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + VALIDATOR.statusPort() + "/readyz")
-                        .map(problem -> "it has not caught up with the validator: " + problem);
+                        .map(problem -> "it has not caught up with the chain: " + problem);
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.billing.BillingApi;
@@ -40,6 +41,7 @@ final class NodeEarningsWatch implements Daemon.Turn {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEarningsWatch.class);
 
     private final TowerConfig config;
+    private final Supplier<List<String>> rpc;
     private final Path settings;
     private final InstantSource clock;
     private final AlertDelivery delivery;
@@ -51,7 +53,8 @@ final class NodeEarningsWatch implements Daemon.Turn {
     private record Watched(Address owner, SettlementWatch watch) {}
 
     /** @param settings the folder with the tower's configuration, the node's credentials and the operator's choices */
-    NodeEarningsWatch(TowerConfig config, Path settings, InstantSource clock) {
+    NodeEarningsWatch(TowerConfig config, Supplier<List<String>> rpc, Path settings, InstantSource clock) {
+        this.rpc = rpc;
         this.config = config;
         this.settings = settings;
         this.clock = clock;
@@ -91,7 +94,7 @@ final class NodeEarningsWatch implements Daemon.Turn {
     }
 
     private SettlementWatch watch() {
-        ChainState state = new TowerRegistry(config.rpc()).now();
+        ChainState state = new TowerRegistry(rpc.get()).now();
         node = state.node();
         SigningKey operator = KeyFile.read(config.folder().resolve(Operator.OPERATOR_KEY));
         Address owner = OperatorMachine.owner(state, operator.address())

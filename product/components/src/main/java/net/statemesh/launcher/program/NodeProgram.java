@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -141,7 +142,9 @@ final class NodeProgram implements Program {
         Messages.Renew request =
                 new Messages.Renew(state.grant().name(), state.grant().id(), folder.certificateRequest());
         Messages.Enrolled renewed = folder.client(state.zone()).renew(request, nodeKey);
-        balancer.use(apiServers(folder.store(renewed, Instant.now()).zone()));
+        ZoneProfile zone = folder.store(renewed, Instant.now()).zone();
+        balancer.use(apiServers(zone));
+        ChainUrls.update(Objects.requireNonNull(folder.path().getParent()), zone);
         return RENEWAL_INTERVAL;
     }
 

@@ -33,6 +33,8 @@ public final class Programs {
     /** Keeps the others running. */
     public static final Program SUPERVISOR = new SupervisorProgram();
 
+    public static final Program DEV_BRIDGE = new DevBridgeProgram();
+
     /** What it keeps running, in the order in which a zone starts; it stops in the opposite order. */
     public static final List<Program> SUPERVISED = List.of(
             new MasterProgram(),
@@ -48,7 +50,7 @@ public final class Programs {
             new TowerProgram(),
             new PostgresProgram(),
             new BillingProgram(),
-            new DevBridgeProgram());
+            DEV_BRIDGE);
 
     /** What only pods, units or people start. */
     private static final List<Program> ELSEWHERE = List.of(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
@@ -127,12 +128,13 @@ public final class TowerProgram implements Program {
         Path file = options.file("--config");
         TowerConfig config = TowerConfig.read(file);
         Path settings = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        Supplier<List<String>> rpc = () -> ChainUrls.of(file, config);
         try (RoleLife life = new RoleLife();
-                TowerService _ = TowerService.start(config);
+                TowerService _ = TowerService.start(config, rpc);
                 Daemon _ = Daemon.start(
                         "earnings",
                         Set.of(StateMeshException.class),
-                        new NodeEarningsWatch(config, settings, InstantSource.system()))) {
+                        new NodeEarningsWatch(config, rpc, settings, InstantSource.system()))) {
             life.untilSignalled();
         }
     }

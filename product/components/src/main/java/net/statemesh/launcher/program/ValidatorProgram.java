@@ -60,7 +60,9 @@ public final class ValidatorProgram implements Program {
                         .map(validator -> new LocalValidator(site, validator).definition())
                         .toList();
             case Placement.OnControlMachine(ControlMachine machine) ->
-                machine.record().ownChain() || new OwnChain(machine.folder()).exists()
+                machine.record().ownChain()
+                                || OwnChain.hasFullNodes(machine.settings())
+                                || new OwnChain(machine.folder()).exists()
                         ? List.of(new ControlChain(machine).definition())
                         : List.of();
             case Placement.LocalNode _, Placement.EnrolledNode _ -> List.of();
@@ -194,7 +196,7 @@ public final class ValidatorProgram implements Program {
     }
 
     /** Another zone's node may have taken the port, and would get this zone's payments. */
-    static Optional<String> missingAt(String rpc, String nodeId) {
+    public static Optional<String> missingAt(String rpc, String nodeId) {
         if (!Listening.at(rpc)) {
             return Optional.of("nothing listens at " + rpc);
         }

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,61 +12,54 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.logging.Level;
-import java.util.logging.Logger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.client.ChainClient;
-import net.statemesh.client.ChainClientErrors;
 import net.statemesh.client.ChainState;
-import net.statemesh.client.KeyFile;
-import net.statemesh.client.Submission;
 import net.statemesh.contracts.Admission;
-import net.statemesh.contracts.ContractsV2;
 import net.statemesh.contracts.RegistryCalls;
 import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.contracts.RegistryViews;
 import net.statemesh.contracts.Tower;
 import net.statemesh.daemon.Daemon;
-import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Registers a zone on its own chain, and admits there the nodes that it has enrolled. On a shared chain, the zone's owner does this with
- * {@code statemesh chain zones}.
- */
+/** Admits the nodes that a zone has enrolled on the chain. On the zone's own chain, it first registers the zone. */
 public final class ChainAdmissions {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
-    private static final long GAS = 2_000_000;
-    private static final Logger LOG = Logger.getLogger(ChainAdmissions.class.getName());
 
-    private final ChainClient chain;
-    private final SigningKey owner;
+    private final ZoneAuthority authority;
     private final String zone;
     private @Nullable Map<String, Address> applied;
 
-    ChainAdmissions(ChainClient chain, SigningKey owner, String zone) {
-        this.chain = chain;
-        this.owner = owner;
-        this.zone = zone;
+    ChainAdmissions(ZoneAuthority authority) {
+        this.authority = authority;
+        this.zone = authority.zone();
     }
 
+    /** Starts on the machine that validates the zone's own chain. */
     public static void start(ControlMachine machine, KubernetesClient client, Parts parts) {
-        ChainAdmissions admissions = new ChainAdmissions(
-                new ChainClient("http://127.0.0.1:" + ControlMachine.CHAIN_PORT),
-                KeyFile.read(machine.folder().accountKey()),
-                machine.settings().name());
+        start(ZoneAuthority.of(machine, machine.folder().accountKey()), () -> true, client, parts);
+    }
+
+    /** Acts only while this machine leads, because machines that share a key would compete for its nonces. */
+    public static void start(ZoneAuthority authority, BooleanSupplier leads, KubernetesClient client, Parts parts) {
+        ChainAdmissions admissions = new ChainAdmissions(authority);
         SharedIndexInformer<Node> nodes = parts.keep(client.nodes()
                         .withLabel(Labels.NODE_KEY)
                         .runnableInformer(0)
                         .exceptionHandler((_, _) -> true))
                 .run();
         parts.keep(Daemon.start("chain-admissions", Set.of(StateMeshException.class), () -> {
+            if (!leads.getAsBoolean()) {
+                admissions.applied = null;
+                return INTERVAL;
+            }
             admissions.apply(nodes.getStore().list().stream()
                     .map(Node::getMetadata)
                     .collect(Collectors.toMap(
@@ -84,10 +76,10 @@ public final class ChainAdmissions {
         }
         Map<String, Address> before = Objects.requireNonNullElse(applied, Map.of());
         applied = null;
-        ChainState state = ChainState.at(chain);
+        ChainState state = authority.state();
         RegistryViews registry = state.registry();
         if (registry.find(RegistryEntry.Kind.ZONE, zone).isEmpty()) {
-            send(
+            authority.send(
                     "register the zone",
                     List.of(
                             RegistryCalls.createRegion(zone),
@@ -97,7 +89,7 @@ public final class ChainAdmissions {
         Set<Address> keys = Set.copyOf(nodes.values());
         for (Tower tower : state.towers().towersIn(zone)) {
             if (!keys.contains(tower.nodeKey()) && registry.standingOf(tower) != Admission.REVOKED) {
-                send("revoke " + tower.node(), List.of(RegistryCalls.revoke(zone, tower.nodeKey())));
+                authority.send("revoke " + tower.node(), List.of(RegistryCalls.revoke(zone, tower.nodeKey())));
             }
         }
         changed(before, nodes).forEach(this::admit);
@@ -112,33 +104,15 @@ public final class ChainAdmissions {
     }
 
     private void admit(String node, Address key) {
-        Optional<Address> present = ChainState.at(chain).registry().nodeKeyOf(zone, node);
+        Optional<Address> present = authority.state().registry().nodeKeyOf(zone, node);
         if (!present.equals(Optional.of(key))) {
             // Revoking first frees both the name and the key from an earlier admission.
             Stream<Bytes> revocations =
                     Stream.concat(present.stream(), Stream.of(key)).map(earlier -> RegistryCalls.revoke(zone, earlier));
-            send(
+            authority.send(
                     "admit " + node,
                     Stream.concat(revocations, Stream.of(RegistryCalls.admit(zone, node, key)))
                             .toList());
         }
-    }
-
-    private void send(String purpose, List<Bytes> calls) {
-        Submission submission = new Submission(
-                chain::call,
-                owner,
-                Optional.of(ContractsV2.REGISTRY.address()),
-                BigInteger.ZERO,
-                RegistryCalls.multicall(calls));
-        String hash = submission.send(Submission.Fees.current(chain::call, GAS));
-        if (!chain.awaitReceipt(hash).path("status").asText().equals("0x1")) {
-            throw new StateMeshException(
-                    ChainClientErrors.NOT_ADMITTED,
-                    "the chain refused to " + purpose + " in transaction " + hash + ".",
-                    "statemesh chain zones list");
-        }
-        LOG.log(Level.INFO, "event=chain-registry-changed change=\"{0}\" transaction={1}", new Object[] {purpose, hash
-        });
     }
 }

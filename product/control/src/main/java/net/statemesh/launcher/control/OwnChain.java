@@ -16,15 +16,22 @@ import net.statemesh.launcher.process.Command;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.store.LiveCopy;
 
-/** A control machine's copy of the zone's own chain. One machine validates; the others have the same files and follow it. */
+/** A control machine's copy of the chain. One machine validates a zone's own chain and the others follow it. All of them follow a shared network. */
 public record OwnChain(ZoneFolder folder) {
     public static final String NODE = "validator-1";
+
+    /** The chain in the settings of a zone on a shared network. Each control machine reaches its own full node there. */
+    public static final String FULL_NODE = "http://127.0.0.1:" + ControlMachine.CHAIN_PORT + "/full-node";
 
     /** The folder of a backup that holds the chain, laid out like a zone folder. */
     public static final String SNAPSHOT = "chain-snapshot";
 
     /** The validator keeps a day of events, and a new follower needs all of them since its snapshot. */
     private static final Duration MAX_SNAPSHOT_AGE = Duration.ofHours(12);
+
+    public static boolean hasFullNodes(ZoneSettings zone) {
+        return zone.chain().equals(FULL_NODE);
+    }
 
     /** Returns the machine that validates, unless the zone uses another chain or none. */
     public static Optional<ControlMember> validator(ZoneSettings zone, List<ControlMember> members) {
@@ -35,6 +42,9 @@ public record OwnChain(ZoneFolder folder) {
 
     /** Returns the RPC URLs for nodes. Followers are included, because one of them takes over from a validator that is removed. */
     public static List<String> urls(ZoneSettings zone, List<ControlMember> members) {
+        if (hasFullNodes(zone)) {
+            return members.stream().map(ControlMember::chainUrl).toList();
+        }
         return validator(zone, members).isEmpty()
                 ? zone.chainUrls()
                 : Stream.concat(Stream.of(zone.chain()), members.stream().map(ControlMember::chainUrl))
@@ -48,6 +58,11 @@ public record OwnChain(ZoneFolder folder) {
 
     public boolean exists() {
         return Files.exists(folder.network());
+    }
+
+    /** Returns false for the full node of a shared network, which has no keys. */
+    public boolean canValidate() {
+        return exists() && Files.exists(validatorKey());
     }
 
     public Path home() {
@@ -67,8 +82,10 @@ public record OwnChain(ZoneFolder folder) {
         Command.run(List.of("rm", "-rf", "--", store.toString()));
         LiveCopy.write(home().resolve(ValidatorNode.STORE), store);
         Command.run(List.of("sync", "--file-system", store.toString()));
-        PrivateFile.write(target.validatorKey(), Files.readAllBytes(validatorKey()));
-        PrivateFile.write(target.folder.accountKey(), Files.readAllBytes(folder.accountKey()));
+        if (canValidate()) {
+            PrivateFile.write(target.validatorKey(), Files.readAllBytes(validatorKey()));
+            PrivateFile.write(target.folder.accountKey(), Files.readAllBytes(folder.accountKey()));
+        }
         if (Files.exists(config())) {
             // It says how much history to keep.
             PrivateFile.write(target.config(), Files.readAllBytes(config()));

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.control;
 
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,12 @@ public record ZoneCreation(
         }
         setup.plane().startApi(machine);
         return setup.plane().startZone(machine, settings -> SettingChanges.apply(settings, changes));
+    }
+
+    public ZoneCreation withChain(String url) {
+        Map<String, String> all = new LinkedHashMap<>(changes);
+        all.put("chain", url);
+        return new ZoneCreation(name, domain, address, behindNat, machineName, range, all);
     }
 
     public ZoneCreation withRange(ZoneAddresses chosen) {

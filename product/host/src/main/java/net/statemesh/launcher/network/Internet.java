@@ -18,10 +18,11 @@ final class Internet {
     private static final Path FORWARDING = Path.of("/proc/sys/net/ipv4/ip_forward");
     private static final String PRIVATE = "0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, "
             + "172.16.0.0/12, 192.168.0.0/16, 224.0.0.0/3";
-    /** WireGuard between the addresses 10.X.0.3 is the only traffic that passes from one local zone to another. */
-    private static final String BETWEEN_GATEWAYS =
-            "ip saddr & 255.192.255.255 == 10.64.0.3 ip daddr & 255.192.255.255 == 10.64.0.3 udp dport "
-                    + GatewayEndpoint.DEFAULT_PORT;
+    /** Only the machines of local zones reach each other, at the ports of gateways and of the chain's gossip. Virtual nodes do not. */
+    private static final String BETWEEN_ZONES =
+            "iifname \"sm*\" oifname \"sm*\" ip saddr & 255.192.255.0 == 10.64.0.0 ip daddr & 255.192.255.0 == 10.64.0.0"
+                    + " ip saddr & 0.0.0.255 != 0.0.0.11-0.0.0.30 meta l4proto { tcp, udp } ct original proto-dst { 5050, "
+                    + GatewayEndpoint.DEFAULT_PORT + " }";
 
     private static final Logger LOG = LoggerFactory.getLogger(Internet.class);
 
@@ -51,9 +52,9 @@ final class Internet {
                 + "chain out { type filter hook forward priority -10; "
                 + leaves + " ip saddr " + NetworkPlan.underlayOf(octet)
                 + " meta l4proto { tcp, udp } th dport 53 accept; "
-                + BETWEEN_GATEWAYS + " accept; " + leaves + " ip daddr { " + PRIVATE + " } drop; }; "
+                + BETWEEN_ZONES + " accept; " + leaves + " ip daddr { " + PRIVATE + " } drop; }; "
                 + "chain address { type nat hook postrouting priority 100; "
-                + BETWEEN_GATEWAYS + " accept; " + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge
+                + BETWEEN_ZONES + " accept; " + "ip saddr " + NetworkPlan.zoneOf(octet) + " oifname != " + bridge
                 + " masquerade; }; }";
     }
 

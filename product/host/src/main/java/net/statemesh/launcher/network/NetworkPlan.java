@@ -3,6 +3,9 @@ package net.statemesh.launcher.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.launcher.folder.Engine;
@@ -17,6 +20,16 @@ public record NetworkPlan(int octet, int nodeCount) {
     public static final int FIRST_OCTET = 64;
     public static final int LAST_OCTET = 127;
     public static final int MAX_NODES = 20;
+
+    /** The names that {@link #extra} accepts, for messages. */
+    public static final String EXTRA_NAMES =
+            "control-2 to control-6, edge-1 to edge-9, and validator-1 to validator-10";
+
+    private static final Pattern EXTRA = Pattern.compile("control-[2-6]|edge-[1-9]|validator-([1-9]|10)");
+
+    /** What is added to the number in a machine's name to number its link. Its address ends with ten more. */
+    private static final Map<String, Integer> LINK_OFFSETS =
+            Map.of("node", 0, "control", 30, "edge", 40, "validator", 50);
 
     public NetworkPlan {
         if (octet < FIRST_OCTET || octet > LAST_OCTET) {
@@ -67,6 +80,14 @@ public record NetworkPlan(int octet, int nodeCount) {
                         Stream.of(control),
                         nodes().stream().map(node -> new NodeRecord(node.name(), node.namespace(), node.address(), "")))
                 .toList();
+    }
+
+    /** Returns a further machine of {@code up --engine kubernetes}, or empty if no machine can have this name. */
+    public Optional<NodeRecord> extra(String name) {
+        return Optional.of(name)
+                .filter(EXTRA.asMatchPredicate())
+                .map(_ -> new NodeRecord(
+                        name, namespacePrefix(octet) + name, "10." + octet + ".0." + (10 + number(name)), ""));
     }
 
     private NodeRecord node(int number) {
@@ -132,12 +153,13 @@ public record NetworkPlan(int octet, int nodeCount) {
     }
 
     String outerLink(NodeRecord node) {
-        return bridge() + "-" + number(node);
+        return bridge() + "-" + number(node.name());
     }
 
-    private static int number(NodeRecord node) {
-        return node.name().equals(Engine.CONTROL_MACHINE)
+    private static int number(String machine) {
+        String[] parts = machine.split("-", -1);
+        return machine.equals(Engine.CONTROL_MACHINE)
                 ? 0
-                : Integer.parseInt(node.name().substring("node-".length()));
+                : LINK_OFFSETS.getOrDefault(parts[0], 0) + Integer.parseInt(parts[1]);
     }
 }

@@ -24,7 +24,7 @@ final class BillingOptions {
             names = "--billing",
             negatable = true,
             description =
-                    "Meter and bill workloads. It cannot be turned off again (default: the zone's current setting; on for a new zone with its own chain).")
+                    "Meter and bill workloads. It cannot be turned off again (default: the zone's current setting; on for a new zone with its own chain or a network).")
     private @Nullable Boolean enabled;
 
     @Option(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.output.OutputOption;
@@ -86,7 +87,8 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--validators",
             paramLabel = "N",
-            description = "Number of validators of the zone's chain; 0 runs no chain (default: 1).")
+            description =
+                    "Number of validators of the zone's chain; 0 runs no chain. With --engine kubernetes, they get their own machines (default: 1, beside the control plane).")
     private @Nullable Integer validators;
 
     @Option(
@@ -145,14 +147,7 @@ public final class UpCommand implements Callable<Integer> {
         up.check();
         boolean onKubernetes = (engine == null ? Engine.of(folder) : engine) == Engine.KUBERNETES;
         if (onKubernetes) {
-            InapplicableOptions.reject(
-                    command,
-                    "--engine kubernetes",
-                    "--validators",
-                    "--allow-unisolated",
-                    "--zones",
-                    "--bridge",
-                    "--billing-database");
+            InapplicableOptions.reject(command, "--engine kubernetes", "--allow-unisolated", "--billing-database");
             CommandSpec.forAnnotatedObject(new EdgeOptions())
                     .options()
                     .forEach(
@@ -162,18 +157,13 @@ public final class UpCommand implements Callable<Integer> {
         }
         Optional<LocalRegion> planned = plan(up, folder, progress);
         RootOnly.require(session, command);
+        BiFunction<ZoneFolder, UpOptions, Up> starter = (each, own) ->
+                new Up(each, own, billing.given(Optional.empty()), progress, Clock.systemUTC(), session.environment());
         LocalRegion.Result region = planned.isEmpty()
                 ? null
-                : planned.get()
-                        .start(
-                                bridge,
-                                (each, own) -> new Up(
-                                        each,
-                                        own,
-                                        billing.given(Optional.empty()),
-                                        progress,
-                                        Clock.systemUTC(),
-                                        session.environment()));
+                : onKubernetes
+                        ? planned.get().startOnKubernetes(bridge, Optional.ofNullable(binaries), starter)
+                        : planned.get().start(bridge, starter);
         UpResult result = region != null
                 ? region.first()
                 : onKubernetes ? up.runOnKubernetes(Optional.ofNullable(binaries)) : up.run();

@@ -14,11 +14,10 @@ import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cluster.ClusterErrors;
-import net.statemesh.launcher.billing.BillingChoice;
+import net.statemesh.launcher.chain.NetworkOption;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.ZoneFolder;
-import net.statemesh.launcher.region.RegionOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,7 +81,7 @@ public final class ZoneCreateCommand implements Callable<Integer> {
     private final EdgeOptions edge = new EdgeOptions();
 
     @Mixin
-    private final RegionOptions region = new RegionOptions();
+    private final NetworkOption network = new NetworkOption();
 
     @Mixin
     private final BillingOptions billing = new BillingOptions();
@@ -112,12 +111,15 @@ public final class ZoneCreateCommand implements Callable<Integer> {
                 givenSettings());
         ZoneFolder folder = ControlOptions.folder(session, command);
         try (Closeable _ = ControlLock.take(folder)) {
-            BillingChoice billed = billing.given(escrow.given());
-            creation = region.register(session, folder, creation, control.setup(session), billed);
+            NetworkOption.Plan plan = network.register(
+                    session,
+                    folder,
+                    new NetworkOption.Plan(creation, billing.given(escrow.given())),
+                    control.setup(session));
             ControlOptions.conclude(
                     session,
                     output,
-                    creation.run(folder, control.setup(session), billed),
+                    plan.creation().run(folder, control.setup(session), plan.billing()),
                     List.of(
                             "Point the DNS name *." + name + "." + domain + " at the routers.",
                             "Add a node with 'statemesh zone invite', and take a backup with 'statemesh zone backup FILE'."));

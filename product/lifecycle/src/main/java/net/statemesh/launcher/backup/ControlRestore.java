@@ -45,7 +45,8 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         ControlRecord stored = backup.source().record().withPhase(ControlRecord.Phase.RESTORING);
         OwnChain chain = new OwnChain(folder);
         ControlMachine planned = new ControlMachine(
-                folder, stored.withOwnChain(chain.exists() || backup.chain().exists()));
+                folder,
+                stored.withOwnChain(chain.canValidate() || backup.chain().canValidate()));
         check(planned, backup);
         if (LedgerDatabase.onControlMachine(backup.source().folder()).server().isPresent()) {
             Host.requirePackages(

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.service.InstalledServices;
 import net.statemesh.launcher.LauncherErrors;
@@ -26,6 +27,7 @@ import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.launcher.program.NodeShare;
 import net.statemesh.node.volume.Mount;
 
 /**
@@ -69,12 +71,39 @@ public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord no
     private static final String JOIN_CGROUPS =
             "while [ \"$1\" != -- ]; do echo $$ > \"$1\" || exit 126; shift; done; shift; exec \"$@\"";
 
-    /** The control machine, followed by the nodes. */
+    /** Returns the first control machine, the nodes, and then the further machines that have a disk. */
     public static List<NamespaceMachine> all(ZoneFolder folder, ZoneRecord zone) {
-        return new NetworkPlan(zone.network(), zone.nodes().size())
-                .machines().stream()
-                        .map(node -> new NamespaceMachine(folder, zone, node))
-                        .toList();
+        NetworkPlan plan = new NetworkPlan(zone.network(), zone.nodes().size());
+        Stream<NodeRecord> extras = Stream.ofNullable(folder.nodes().toFile().list())
+                .flatMap(Stream::of)
+                .sorted()
+                .flatMap(name -> plan.extra(name).stream());
+        return Stream.concat(plan.machines().stream(), extras)
+                .map(node -> new NamespaceMachine(folder, zone, node))
+                .toList();
+    }
+
+    /** Boots a further machine in a zone that runs. A new one has an empty disk. */
+    public static NamespaceMachine add(ZoneFolder folder, ZoneRecord zone, String name) throws IOException {
+        NodeRecord node = new NetworkPlan(zone.network(), zone.nodes().size())
+                .extra(name)
+                .orElseThrow(() -> new StateMeshException(
+                        LauncherErrors.BAD_OPTION,
+                        "the machine name '" + name + "' is not accepted.",
+                        "use one of " + NetworkPlan.EXTRA_NAMES));
+        long memoryBytes = NodeShare.memoryBytes(1);
+        ZoneCgroups cgroups = new ZoneCgroups(zone.network());
+        NamespaceMachine machine = new NamespaceMachine(folder, zone, node);
+        cgroups.ensure(
+                Stream.concat(all(folder, zone).stream(), Stream.of(machine))
+                        .map(NamespaceMachine::name)
+                        .distinct()
+                        .toList(),
+                memoryBytes,
+                memoryBytes);
+        cgroups.prefer(name, zone.nodes().size() + 1);
+        machine.boot();
+        return machine;
     }
 
     /** The machine of this name, in a zone that runs. */

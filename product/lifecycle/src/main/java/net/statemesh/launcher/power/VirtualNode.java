@@ -18,7 +18,6 @@ import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.folder.ZoneRecord.NodeRecord;
-import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.process.ProcessIdentity;
@@ -55,7 +54,9 @@ public final class VirtualNode {
 
     static NodeRecord find(ZoneFolder folder, ZoneRecord zone, String name) {
         List<NodeRecord> all = Engine.of(folder) == Engine.KUBERNETES
-                ? new NetworkPlan(zone.network(), zone.nodes().size()).machines()
+                ? NamespaceMachine.all(folder, zone).stream()
+                        .map(NamespaceMachine::node)
+                        .toList()
                 : zone.nodes();
         NodeRecord found = all.stream()
                 .filter(node -> node.name().equals(name))

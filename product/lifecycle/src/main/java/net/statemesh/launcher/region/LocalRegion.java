@@ -19,6 +19,7 @@ import net.statemesh.gateway.GatewayKeys;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -101,7 +102,7 @@ public final class LocalRegion {
                     "choose another name with --zone");
         }
         for (ZoneFolder other : folders.subList(1, folders.size())) {
-            if (Files.exists(other.certificate(ZonePki.ZONE_CA))
+            if ((Files.exists(other.certificate(ZonePki.ZONE_CA)) || Engine.of(other) == Engine.KUBERNETES)
                     && RegionRecord.members(other).indexOf(first) != 0) {
                 throw RegionErrors.error(
                         RegionErrors.NAME_TAKEN,
@@ -128,11 +129,27 @@ public final class LocalRegion {
         LocalRegistry registry = new LocalRegistry(session, first, progress);
         registry.register(first);
         for (int index = 1; index < folders.size(); index++) {
-            results.add(starter.apply(folders.get(index), furtherOptions(first, index))
+            results.add(starter.apply(folders.get(index), furtherOptions(first, index, OptionalInt.of(0)))
                     .run(site -> {
                         prepare(site);
                         registry.shareWith(site);
                     }));
+        }
+        return new Result(results.getFirst(), NAME, results);
+    }
+
+    /** The same on upstream Kubernetes, where each zone registers itself. */
+    public Result startOnKubernetes(
+            boolean bridge, Optional<Path> binaries, BiFunction<ZoneFolder, UpOptions, Up> starter) throws IOException {
+        Up first = starter.apply(folders.getFirst(), options);
+        if (bridge) {
+            first.addBridge();
+        }
+        List<UpResult> results = new ArrayList<>(List.of(first.runOnKubernetes(binaries, folders)));
+        for (int index = 1; index < folders.size(); index++) {
+            results.add(starter.apply(
+                            folders.get(index), furtherOptions(Site.in(folders.getFirst()), index, OptionalInt.empty()))
+                    .runOnKubernetes(binaries, folders));
         }
         return new Result(results.getFirst(), NAME, results);
     }
@@ -145,7 +162,7 @@ public final class LocalRegion {
     }
 
     /** A further zone is like the first, but has the next free ports and no example. */
-    private UpOptions furtherOptions(Site first, int index) {
+    private UpOptions furtherOptions(Site first, int index, OptionalInt validators) {
         ZoneRecord zone = first.zone();
         OptionalInt https = OptionalInt.empty();
         OptionalInt http = OptionalInt.empty();
@@ -165,7 +182,7 @@ public final class LocalRegion {
                 zone.operators(),
                 https,
                 http,
-                OptionalInt.of(0),
+                validators,
                 options.install(),
                 true,
                 Optional.empty(),

@@ -32,7 +32,7 @@ public final class RegionOptions {
             names = "--region",
             paramLabel = "REGION",
             description =
-                    "Register the zone in this region, with a free address range, and make this machine its gateway. It needs --chain, and the --key of the region's or the zone's owner.")
+                    "Register the zone in this region, with a free address range, and make this machine its gateway. It needs --network or --chain, and the --key of the region's or the zone's owner.")
     private @Nullable String region;
 
     @Mixin
@@ -53,15 +53,40 @@ public final class RegionOptions {
                         existing.map(machine -> machine.settings().chain()).orElse(""));
         if (chain.isEmpty()) {
             throw RegionErrors.error(
-                    RegionErrors.INVALID, "--region needs the chain that the region's zones share.", "add --chain URL");
+                    RegionErrors.INVALID,
+                    "--region needs the chain that the region's zones share.",
+                    "add --network FILE or --chain URL");
         }
+        RegistryAccount account = key.open(
+                session, new TowerRegistry(List.of(chain.split(",", -1))).now().node());
+        return register(session, folder, wanted, setup, billing, region, account);
+    }
+
+    public Optional<String> name() {
+        return Optional.ofNullable(region);
+    }
+
+    public RegistryAccount.KeyOption key() {
+        return key;
+    }
+
+    /** Registers the zone through an account that is already connected to the chain. */
+    public static ZoneCreation register(
+            Session session,
+            ZoneFolder folder,
+            ZoneCreation wanted,
+            MachineSetup setup,
+            BillingChoice billing,
+            String region,
+            RegistryAccount account)
+            throws IOException {
+        Optional<ControlMachine> existing =
+                ControlMachine.isIn(folder) ? Optional.of(ControlMachine.read(folder)) : Optional.empty();
         Ipv4Range address = Ipv4Range.parse(wanted.address())
                 .orElseThrow(() -> RegionErrors.error(
                         RegionErrors.INVALID,
                         "--address '" + wanted.address() + "' is not accepted for a gateway.",
                         "use the machine's IPv4 address"));
-        RegistryAccount account = key.open(
-                session, new TowerRegistry(List.of(chain.split(",", -1))).now().node());
         Registration registration = account.begin();
         ZoneAddresses range = registration.addZone(
                 region,

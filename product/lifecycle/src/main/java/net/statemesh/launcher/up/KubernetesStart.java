@@ -2,8 +2,10 @@
 package net.statemesh.launcher.up;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,10 @@ import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.cgroup.ZoneCgroups;
+import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -37,6 +42,9 @@ import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.process.DetachedProcess;
 import net.statemesh.launcher.program.NodeShare;
+import net.statemesh.payments.evm.Call;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.Transactor;
 
 /** Builds a zone in namespaces with the commands that an administrator and operators would run. */
 final class KubernetesStart {
@@ -48,7 +56,8 @@ final class KubernetesStart {
 
     private static final Path INVITATION = Path.of("/etc/statemesh/node.invitation");
     private static final Path OPERATOR_KEY = Path.of("/etc/statemesh/operator.key");
-    private static final String OPERATOR_FUNDS = "1000";
+    private static final Path OWNER_KEY = Path.of("/etc/statemesh/owner.key");
+    private static final BigInteger OPERATOR_WEI = BigInteger.TEN.pow(21);
 
     /** The zone forgets a revoked node's invitation after a while. */
     private static final List<ErrorCode> REMOVED =
@@ -60,15 +69,28 @@ final class KubernetesStart {
     private final Progress progress;
     private final List<NamespaceMachine> machines;
     private final NamespaceMachine control;
+    private final Optional<LocalNetwork> network;
 
-    KubernetesStart(ZoneFolder folder, ZoneRecord zone, Optional<Path> binaries, Progress progress) {
+    /** Work on one machine. */
+    interface Task<T> {
+        T run(NamespaceMachine machine) throws IOException;
+    }
+
+    KubernetesStart(
+            ZoneFolder folder,
+            ZoneRecord zone,
+            Optional<Path> binaries,
+            Optional<LocalNetwork> network,
+            Progress progress) {
+        this.network = network;
         this.folder = folder;
         this.zone = zone;
         this.installOptions = Stream.concat(
                         Stream.of("--no-install"), binaries.map(path -> "--binaries=" + path.toAbsolutePath()).stream())
                 .toList();
         this.progress = progress;
-        this.machines = NamespaceMachine.all(folder, zone);
+        this.machines =
+                NamespaceMachine.all(folder, zone).subList(0, 1 + zone.nodes().size());
         this.control = machines.getFirst();
     }
 
@@ -79,12 +101,25 @@ final class KubernetesStart {
      */
     List<String> run(Optional<Boolean> elections, BillingChoice billing) throws IOException {
         ZoneFolder created = new ZoneFolder(control.onHost(ControlMachine.FOLDER));
-        boolean hasChain = elections.orElse(!ControlMachine.isIn(created)
-                || ControlMachine.read(created).record().ownChain());
+        boolean hasChain = network.isPresent()
+                || elections.orElse(!ControlMachine.isIn(created)
+                        || ControlMachine.read(created).record().ownChain());
         prepareHost();
+        // The first control machine needs the others for its quorum, and the validators for its chain.
+        for (NamespaceMachine machine : NamespaceMachine.all(folder, zone)) {
+            if (!machines.contains(machine)) {
+                NamespaceMachine.add(folder, zone, machine.name());
+            }
+        }
+        if (network.isPresent()) {
+            network.get().found(zone, progress);
+        }
         control.boot();
         create(hasChain, billing);
         export(created, hasChain);
+        if (network.isPresent()) {
+            network.get().sponsor(created, rpcUrl());
+        }
         for (int port : List.of(zone.httpsPort(), zone.httpPort())) {
             forward(port, "TCP4:" + control.node().address() + ":" + port + ",nodelay");
         }
@@ -95,7 +130,9 @@ final class KubernetesStart {
             node.boot();
             invite(node, hasChain);
         }
-        List<String> joined = joinAll(nodes, hasChain);
+        List<String> joined = onAll(nodes, node -> join(node, hasChain)).stream()
+                .flatMap(Optional::stream)
+                .toList();
         progress.done("nodes", (joined.isEmpty() ? "none" : String.join(", ", joined)) + " joined through the mesh");
         return joined;
     }
@@ -127,7 +164,36 @@ final class KubernetesStart {
             command.add("--no-chain");
         }
         command.addAll(billing.switches());
-        install(control, command);
+        if (network.isPresent()) {
+            command.addAll(networkOptions(network.get(), billing));
+        }
+        try {
+            install(control, command);
+        } finally {
+            Files.deleteIfExists(control.onHost(OWNER_KEY));
+        }
+    }
+
+    /** The control machine has the owner's key only while it registers the zone. */
+    private List<String> networkOptions(LocalNetwork shared, BillingChoice billing) throws IOException {
+        shared.copyTo(control);
+        List<String> words = new ArrayList<>(List.of("--network=" + LocalNetwork.FILE));
+        ZoneFolder created = new ZoneFolder(control.onHost(ControlMachine.FOLDER));
+        boolean isNew = !ControlMachine.isIn(created);
+        boolean startsBilling = billing.enabled().orElse(isNew) && !BillingRecord.isIn(created);
+        if (isNew || startsBilling) {
+            PrivateFile.write(
+                    control.onHost(OWNER_KEY), Files.readString(shared.first().accountKey()));
+            words.addAll(List.of("--region=" + LocalNetwork.NAME, "--key=" + OWNER_KEY));
+        }
+        if (startsBilling && billing.sponsorsProjects().isEmpty()) {
+            words.add("--sponsor-projects");
+        }
+        return words;
+    }
+
+    private String rpcUrl() {
+        return new Site(folder, zone).chain().rpc();
     }
 
     /** Copies what the CLI needs from the control machine to the user's zone folder. */
@@ -135,7 +201,10 @@ final class KubernetesStart {
         PrivateFile.write(folder.kubeconfig(), Files.readString(created.kubeconfig()));
         PrivateFile.publish(folder.caCertificate(), Files.readString(created.caCertificate()));
         if (hasChain) {
-            PrivateFile.write(folder.accountKey(), Files.readString(created.accountKey()));
+            PrivateFile.write(
+                    folder.accountKey(),
+                    Files.readString(
+                            network.map(LocalNetwork::first).orElse(created).accountKey()));
             ChainRecord chain = ChainPlan.of(
                     ChainRecord.in(folder),
                     OptionalInt.of(1),
@@ -166,6 +235,8 @@ final class KubernetesStart {
                             .map(Path::toString)
                             .toList(),
                     folder.log("forwarder"));
+            new Readiness(folder, List.of(), Clock.systemUTC(), text -> progress.doing("waiting", text))
+                    .await("forwarder", () -> ControlComponent.unlessListening("127.0.0.1", port));
         }
     }
 
@@ -176,9 +247,9 @@ final class KubernetesStart {
         }
         String data = "--data=" + ControlMachine.FOLDER;
         if (hasChain) {
-            String operator =
-                    KeyFile.readOrMake(node.onHost(OPERATOR_KEY)).address().toString();
-            control.statemesh(List.of("chain", "send", operator, OPERATOR_FUNDS, data), _ -> {});
+            Transactor.shared(Chain.at(rpcUrl()), KeyFile.read(folder.accountKey()))
+                    .send(Call.payment(
+                            KeyFile.readOrMake(node.onHost(OPERATOR_KEY)).address(), OPERATOR_WEI));
         }
         String operator = zone.operatorOf(zone.nodes().get(zone.nodeNames().indexOf(node.name())));
         control.statemesh(
@@ -196,16 +267,17 @@ final class KubernetesStart {
         Files.move(control.onHost(INVITATION), node.onHost(INVITATION));
     }
 
-    private List<String> joinAll(List<NamespaceMachine> nodes, boolean hasChain) throws IOException {
+    /** Runs a task on all machines at the same time, and returns the results in their order. */
+    static <T> List<T> onAll(List<NamespaceMachine> machines, Task<T> task) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<Optional<String>>> joins = nodes.stream()
-                    .<Callable<Optional<String>>>map(node -> () -> join(node, hasChain))
+            List<Callable<T>> tasks = machines.stream()
+                    .<Callable<T>>map(machine -> () -> task.run(machine))
                     .toList();
-            List<String> names = new ArrayList<>();
-            for (Future<Optional<String>> joined : threads.invokeAll(joins)) {
-                joined.get().ifPresent(names::add);
+            List<T> results = new ArrayList<>();
+            for (Future<T> result : threads.invokeAll(tasks)) {
+                results.add(result.get());
             }
-            return names;
+            return results;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof StateMeshException failure) {
                 throw failure;

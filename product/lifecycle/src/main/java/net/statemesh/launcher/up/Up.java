@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.bridge.service.DevBridge;
@@ -26,6 +27,7 @@ import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.host.Host;
@@ -118,15 +120,30 @@ public final class Up {
 
     /** The same on upstream Kubernetes. A zone that does not become ready keeps running, so that the next call resumes. */
     public UpResult runOnKubernetes(Optional<Path> binaries) throws IOException {
+        return runOnKubernetes(binaries, List.of(folder));
+    }
+
+    /** The same for one of these zones, which share the chain of the first. */
+    public UpResult runOnKubernetes(Optional<Path> binaries, List<ZoneFolder> region) throws IOException {
         Engine.KUBERNETES.require(folder, "--engine kubernetes");
-        return locked(() -> runMachines(binaries));
+        return locked(() -> runMachines(binaries, region));
     }
 
     private interface Work {
         UpResult run() throws IOException;
     }
 
-    private UpResult runMachines(Optional<Path> binaries) throws IOException {
+    private UpResult runMachines(Optional<Path> binaries, List<ZoneFolder> region) throws IOException {
+        Optional<LocalNetwork> network = LocalNetwork.plan(region.getFirst(), region.size() > 1, options);
+        Optional<Boolean> elections = options.validators().equals(OptionalInt.of(0))
+                ? Optional.of(ChainPlan.hasElections(folder, options))
+                : options.elections();
+        if (addsBridge && !elections.orElse(Files.notExists(folder.kubeconfig()) || Files.exists(folder.chainJson()))) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "--bridge needs a chain, and a zone of --engine kubernetes has one only with elections.",
+                    "start a zone without --no-elections");
+        }
         Optional<ZoneRecord> existing = JsonFile.read(folder.zoneJson(), ZoneRecord.class);
         if (existing.isPresent()) {
             ZonePlan.refuseChanges(existing.get(), Optional.empty(), options);
@@ -138,7 +155,7 @@ public final class Up {
         Preflight.requireKernel();
         Preflight.requireDisk(folder.root());
         packages(existing.isEmpty());
-        if (billing.enabled().orElse(existing.isEmpty() && options.elections().orElse(true))) {
+        if (billing.enabled().orElse(existing.isEmpty() && elections.orElse(true))) {
             Host.requirePackages(
                     List.of(LedgerDatabase.PACKAGE), options.install(), text -> progress.doing("packages", text));
         }
@@ -153,7 +170,14 @@ public final class Up {
                         ControlMachine.REGISTRY_PORT);
         Engine.markKubernetes(folder);
         JsonFile.write(folder.zoneJson(), zone);
-        List<String> nodes = new KubernetesStart(folder, zone, binaries, progress).run(options.elections(), billing);
+        if (region.size() > 1) {
+            RegionRecord.write(folder, LocalNetwork.NAME, region);
+        }
+        if (addsBridge) {
+            DevBridge.enable(folder.root());
+        }
+        List<String> nodes = new KubernetesStart(folder, zone, binaries, network, progress).run(elections, billing);
+        HostBridge.start(new Site(folder, zone), searchPath(), progress, clock);
         Readiness readiness = new Readiness(folder, List.of(), clock, what -> progress.doing("waiting", what));
         return new UpResult(
                 zone.name(),

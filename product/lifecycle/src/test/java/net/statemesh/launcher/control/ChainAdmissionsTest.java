@@ -51,7 +51,8 @@ class ChainAdmissionsTest {
                 0,
                 0))) {
             ChainClient chain = new ChainClient("http://" + addresses.getLast());
-            ChainAdmissions admissions = new ChainAdmissions(chain, KeyFile.read(folder.accountKey()), "z");
+            ChainAdmissions admissions =
+                    new ChainAdmissions(new ZoneAuthority(chain, KeyFile.read(folder.accountKey()), "z"));
 
             admissions.apply(Map.of("a", FIRST));
             assertThat(MissingAdmission.of(ChainState.at(chain), "z", "a", FIRST, FIRST))

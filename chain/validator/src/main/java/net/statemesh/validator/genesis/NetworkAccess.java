@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.validator.genesis;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import net.statemesh.evm.type.Address;
+import net.statemesh.validator.gossip.PeerAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a network file that tell a new machine how to join. They are not part of the genesis, so they can change at any time.
+ *
+ * @param peers bootstrap nodes as {@code ID@HOST:PORT}
+ * @param billing null until the network has a stablecoin
+ */
+public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
+    public static final NetworkAccess NONE = new NetworkAccess(List.of(), null);
+    private static final int MAX_PEERS = 32;
+
+    /** The terms with which a new zone opens its pot. */
+    public record Billing(Address stablecoin, Address arbiter, long disputeSeconds, long bondMicros) {
+        /** A root must be final before that of the next hour is due. */
+        private static final long MAX_DISPUTE_SECONDS = 55 * 60;
+
+        public Billing {
+            if (disputeSeconds < 1 || disputeSeconds > MAX_DISPUTE_SECONDS) {
+                throw new IllegalArgumentException(
+                        "disputeSeconds is " + disputeSeconds + "; it must be from 1 to " + MAX_DISPUTE_SECONDS);
+            }
+            if (bondMicros < 1) {
+                throw new IllegalArgumentException("bondMicros is " + bondMicros + "; it must be positive");
+            }
+            if (stablecoin.equals(Address.ZERO) || arbiter.equals(Address.ZERO)) {
+                throw new IllegalArgumentException("stablecoin and arbiter must not be the zero address");
+            }
+        }
+    }
+
+    public NetworkAccess {
+        if (peers.size() > MAX_PEERS) {
+            throw new IllegalArgumentException(
+                    "peers has " + peers.size() + " entries; at most " + MAX_PEERS + " are accepted");
+        }
+        peers = peers.stream()
+                .map(peer -> PeerAddress.of(peer).toString())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the peers of both lists. A node that is in both gets its newer address. */
+    public static List<String> merged(List<String> older, List<String> newer) {
+        Map<String, String> byId = new LinkedHashMap<>();
+        Stream.concat(older.stream(), newer.stream())
+                .forEach(peer -> byId.put(PeerAddress.of(peer).id(), peer));
+        return List.copyOf(byId.values());
+    }
+}
