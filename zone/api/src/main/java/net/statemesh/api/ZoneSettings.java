@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.net.URL;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The zone's settings, stored in the ConfigMap {@code statemesh-system/zone}. The constructor throws
@@ -24,6 +26,7 @@ import java.util.regex.Pattern;
  *     {@code key!=value}, {@code key} and {@code !key}; empty selects all nodes
  * @param chain comma-separated JSON-RPC URLs of the chain that elects the zone's nodes; empty disables elections
  * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
+ * @param machines null without edge machines; {@link #toConfigMap} omits it
  */
 public record ZoneSettings(
         String name,
@@ -34,7 +37,8 @@ public record ZoneSettings(
         String nodes,
         String chain,
         EdgeSettings edge,
-        Boolean allowUnisolated) {
+        Boolean allowUnisolated,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RouterMachines machines) {
     /** Key of {@link #allowUnisolated} in the ConfigMap. Only the value {@code true} turns it on. */
     public static final String ALLOW_UNISOLATED = "allowUnisolated";
 
@@ -68,6 +72,20 @@ public record ZoneSettings(
             throw new IllegalArgumentException(
                     "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
         }
+    }
+
+    /** Settings without edge machines. */
+    public ZoneSettings(
+            String name,
+            String domain,
+            int httpsPort,
+            int httpPort,
+            String registry,
+            String nodes,
+            String chain,
+            EdgeSettings edge,
+            Boolean allowUnisolated) {
+        this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, allowUnisolated, null);
     }
 
     /** Settings of a zone that requires isolation between projects. */
@@ -111,7 +129,8 @@ public record ZoneSettings(
                 data.getOrDefault("nodes", ""),
                 data.getOrDefault("chain", ""),
                 EdgeSettings.from(data),
-                "true".equals(data.get(ALLOW_UNISOLATED)));
+                "true".equals(data.get(ALLOW_UNISOLATED)),
+                RouterMachines.from(data));
     }
 
     public ConfigMap toConfigMap() {
@@ -135,6 +154,16 @@ public record ZoneSettings(
                 .withMetadata(ObjectMetadata.named(SystemNames.NAMESPACE, SystemNames.ZONE_CONFIG_MAP))
                 .withData(data)
                 .build();
+    }
+
+    /**
+     * Returns the addresses that DNS lists for applications. Edge machines replace the control machines, but not other
+     * addresses that the administrator has set, such as a load balancer's.
+     */
+    public List<String> routerAddresses() {
+        return machines != null && machines.control().containsAll(edge.addresses())
+                ? machines.edge()
+                : edge.addresses();
     }
 
     public List<String> chainUrls() {

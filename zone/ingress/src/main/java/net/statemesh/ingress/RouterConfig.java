@@ -9,7 +9,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.ingress.tls.RouterAuthority;
 import net.statemesh.machine.Json;
 import net.statemesh.machine.ListenAddress;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param adminListen the address for health and metrics; must be loopback if {@code kubeconfig} is set; defaults to
  *     {@code 127.0.0.1:0}
  * @param publicCaCertificate the CA that signs the certificates served to clients
+ * @param publicCaKey null on an edge machine, whose certificates a control machine signs
  * @param stateDirectory stores routes and certificates across restarts
  * @param accessLog a file, {@code -} for standard output, or null for none
  * @param loops event loops; 0 means one per CPU, at most {@value #MAX_DEFAULT_LOOPS}
@@ -39,7 +42,7 @@ public record RouterConfig(
         List<String> plainListen,
         @Nullable String adminListen,
         Path publicCaCertificate,
-        Path publicCaKey,
+        @Nullable Path publicCaKey,
         Path stateDirectory,
         @Nullable Path accessLog,
         int loops,
@@ -51,7 +54,7 @@ public record RouterConfig(
 
     public RouterConfig {
         publicCaCertificate = required("publicCaCertificate", publicCaCertificate);
-        publicCaKey = required("publicCaKey", publicCaKey);
+
         stateDirectory = required("stateDirectory", stateDirectory);
         httpsListen = httpsListen == null ? List.of() : List.copyOf(httpsListen);
         httpListen = httpListen == null ? List.of() : List.copyOf(httpListen);
@@ -156,6 +159,11 @@ public record RouterConfig(
 
     public String toJson() {
         return Json.indented(Json.configuration(), this);
+    }
+
+    RouterAuthority localAuthority(RouterEnvironment environment) {
+        return new RouterAuthority.Local(CertificateAuthority.load(
+                publicCaCertificate, required("publicCaKey", publicCaKey), environment.clock(), environment.random()));
     }
 
     int loopCount() {

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.FieldManagers;
+import net.statemesh.api.RouterMachines;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.ingress.IngressClasses;
@@ -54,6 +55,9 @@ final class ZoneObjects {
                 .addToData(
                         ControlAddresses.KEY,
                         members.stream().map(ControlMember::address).collect(Collectors.joining(",")))
+                .addToData(
+                        RouterMachines.CONTROL_PEERS_KEY,
+                        members.stream().map(ControlMember::meshAddress).collect(Collectors.joining(",")))
                 .build();
         administrator.resource(addresses).patch(ServerSideApply.as("statemesh-control-machines"), addresses);
     }

@@ -71,10 +71,10 @@ public final class NameServer {
     private Message reply(ZoneSettings settings, Message query) {
         int next = turn.incrementAndGet() & Short.MAX_VALUE;
         return RegionalNames.answer(region.get(), settings.edge().caa(), query, next)
-                .orElseGet(() -> names(settings).answer(query, next));
+                .orElseGet(() -> names(settings, query).answer(query, next));
     }
 
-    /** Checks the routers of these control machines, and returns the time until the next check. It blocks. */
+    /** Checks these control machines and the edge machines, and returns the time until the next check. It blocks. */
     public Duration probeRouters(List<String> controlMachines) {
         return probes.probe(zone.get(), controlMachines);
     }
@@ -97,17 +97,21 @@ public final class NameServer {
         }
     }
 
-    private PublicZone names(ZoneSettings settings) {
+    private PublicZone names(ZoneSettings settings, Message query) {
         EdgeSettings edge = settings.edge();
         String domain = Hostnames.suffix(settings);
+        // Edge machines run no API server.
+        boolean isApi = query.getQuestion() != null
+                && query.getQuestion().getName().toString(true).equalsIgnoreCase("api." + domain);
+        List<String> addresses = isApi ? edge.addresses() : settings.routerAddresses();
         return new PublicZone(
                 Name.fromConstantString(domain + "."),
                 edge.nameServerAddresses(),
-                edge.addresses().isEmpty()
+                addresses.isEmpty()
                         ? routers.get().stream()
                                 .map(InetAddress::getHostAddress)
                                 .toList()
-                        : probes.reachable(edge.addresses()),
+                        : probes.reachable(addresses),
                 edge.caa(),
                 proofs.apply(domain),
                 label -> proofs.apply(label + "." + domain));

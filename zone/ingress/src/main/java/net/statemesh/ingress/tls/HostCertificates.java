@@ -5,17 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
-import net.statemesh.identity.Subject;
-import net.statemesh.identity.Usage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,18 +23,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class HostCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);
-    private static final Duration VALIDITY = Duration.ofDays(90);
+
     private static final String CERTIFICATE = ".crt";
     private static final String KEY = ".key";
-    /** Only informational, because clients check the subject alternative names. */
-    private static final Subject SUBJECT = new Subject("StateMesh ingress", "StateMesh");
 
-    private final CertificateAuthority authority;
+    private final RouterAuthority authority;
     private final Path folder;
     private final int maxCertificates;
     private final InstantSource clock;
 
     public HostCertificates(CertificateAuthority authority, Path folder, int maxCertificates, InstantSource clock) {
+        this(new RouterAuthority.Local(authority), folder, maxCertificates, clock);
+    }
+
+    public HostCertificates(RouterAuthority authority, Path folder, int maxCertificates, InstantSource clock) {
         this.authority = authority;
         this.folder = folder;
         this.maxCertificates = maxCertificates;
@@ -44,28 +44,55 @@ public final class HostCertificates {
     }
 
     /**
-     * Returns a certificate for these names, stored under the first. It blocks.
+     * Returns a certificate for these names, stored under the first. It blocks. If a renewal fails, it returns the
+     * stored one until that expires.
      *
      * @param names lower-case DNS names, which the caller validates because the first becomes a file name; the
      *     first may start with {@code *.}
      */
-    public synchronized Identity get(List<String> names) {
-        String base = names.getFirst().replace("*", "_");
-        Path certificate = folder.resolve(base + CERTIFICATE);
-        Path key = folder.resolve(base + KEY);
-        if (Files.exists(certificate)) {
-            try {
-                Identity stored = Identity.load(certificate, key);
-                if (isUsable(stored)) {
-                    return stored;
-                }
-            } catch (StateMeshException e) {
-                LOG.warn("event=certificate-damaged host={} cause=\"{}\"", names.getFirst(), e.sentence());
-            }
+    public Identity get(List<String> names) {
+        return stored(names).filter(this::isFresh).orElseGet(() -> renew(names));
+    }
+
+    /** Whether {@link #get} would wait for another machine. */
+    boolean needsRemote(List<String> names) {
+        return authority.isRemote() && stored(names).filter(this::isFresh).isEmpty();
+    }
+
+    private synchronized Identity renew(List<String> names) {
+        Optional<Identity> stored = stored(names);
+        try {
+            return stored.filter(this::isFresh).orElseGet(() -> issue(names));
+        } catch (StateMeshException e) {
+            return stored.filter(old -> clock.instant()
+                            .isBefore(old.certificate().getNotAfter().toInstant()))
+                    .orElseThrow(() -> e);
         }
-        Identity made =
-                authority.issue(SUBJECT, AlternativeNames.dns(names.toArray(String[]::new)), Usage.SERVER, VALIDITY);
-        made.store(certificate, key);
+    }
+
+    private Optional<Identity> stored(List<String> names) {
+        try {
+            return Optional.of(file(names, CERTIFICATE))
+                    .filter(Files::exists)
+                    .map(certificate -> Identity.load(certificate, file(names, KEY)))
+                    .filter(this::isUsable);
+        } catch (StateMeshException e) {
+            LOG.warn("event=certificate-damaged host={} cause=\"{}\"", names.getFirst(), e.sentence());
+            return Optional.empty();
+        }
+    }
+
+    private Path file(List<String> names, String suffix) {
+        return folder.resolve(names.getFirst().replace("*", "_") + suffix);
+    }
+
+    private boolean isFresh(Identity stored) {
+        return !stored.expiresSoon(clock.instant());
+    }
+
+    private Identity issue(List<String> names) {
+        Identity made = authority.issue(new AlternativeNames(names, List.of()));
+        made.store(file(names, CERTIFICATE), file(names, KEY));
         LOG.info(
                 "event=certificate-made host={} until={}",
                 names.getFirst(),
@@ -75,8 +102,7 @@ public final class HostCertificates {
     }
 
     private boolean isUsable(Identity stored) {
-        return !stored.expiresSoon(clock.instant())
-                && stored.certificate()
+        return stored.certificate()
                         .getIssuerX500Principal()
                         .equals(authority.certificate().getSubjectX500Principal())
                 && isSignedByUs(stored);

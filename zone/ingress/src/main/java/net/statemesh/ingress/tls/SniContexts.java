@@ -125,12 +125,20 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
 
     /**
      * Builds the context synchronously, because QUIC cannot wait. The connection that advertised HTTP/3 has usually
-     * already obtained the certificate.
+     * already obtained the certificate. While another machine signs one, the result is null, and the client
+     * falls back to TCP.
      */
-    public QuicSslContext forQuic(@Nullable String serverName) {
+    public @Nullable QuicSslContext forQuic(@Nullable String serverName) {
         Key key = new Key(names(serverName), Use.QUIC);
         HostContext entry = entries.get(key);
-        return (QuicSslContext) (entry != null && isCurrent(key, entry) ? entry : make(key)).context;
+        if (entry != null && isCurrent(key, entry)) {
+            return (QuicSslContext) entry.context;
+        }
+        if (validIssued(key) == null && certificates.needsRemote(key.names)) {
+            CompletableFuture<HostContext> found = find(key);
+            return found.isDone() && !found.isCompletedExceptionally() ? (QuicSslContext) found.join().context : null;
+        }
+        return (QuicSslContext) make(key).context;
     }
 
     /**
@@ -200,6 +208,10 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
     private HostContext make(Key key) {
         Identity wanted = validIssued(key);
         Identity identity = wanted == null ? certificates.get(key.names) : wanted;
+        HostContext cached = entries.get(key);
+        if (cached != null && cached.identity.equals(identity)) {
+            return cached; // The renewal has failed, and a new context would lose the TLS sessions.
+        }
         HostContext made = new HostContext(TlsContexts.of(identity, key.use, provider), identity, wanted != null);
         entries.put(key, made);
         return made;

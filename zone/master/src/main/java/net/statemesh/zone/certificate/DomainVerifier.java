@@ -152,7 +152,7 @@ record DomainVerifier(
         DomainCheck.Records found = lookups.records(name);
         List<String> addresses = zone.edge().addresses().isEmpty()
                 ? lookups.addresses(candidates.getFirst().provenFor())
-                : zone.edge().addresses();
+                : zone.routerAddresses();
         DomainClaim winner = DomainClaim.winner(
                         candidates.stream().map(Candidate::claim).toList(), found)
                 .orElse(null);
@@ -259,7 +259,8 @@ record DomainVerifier(
                 .flatMap(node -> Stream.ofNullable(node.getStatus()))
                 .flatMap(status -> status.getAddresses().stream())
                 .map(NodeAddress::getAddress);
-        Set<String> routers = Stream.concat(addresses.stream(), ofNodes)
+        Set<String> routers = Stream.of(addresses.stream(), zone.edge().addresses().stream(), ofNodes)
+                .flatMap(each -> each)
                 .flatMap(text -> AddressRange.parse(text).stream())
                 .map(range -> range.first().getHostAddress())
                 .collect(Collectors.toSet());
