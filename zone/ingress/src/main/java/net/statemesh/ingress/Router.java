@@ -26,7 +26,6 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.daemon.Daemon;
-import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.admin.AdminServer;
 import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.limit.Refusals;
@@ -43,6 +42,7 @@ import net.statemesh.ingress.route.LiveRoutes;
 import net.statemesh.ingress.route.RouteStore;
 import net.statemesh.ingress.tls.HostCertificates;
 import net.statemesh.ingress.tls.IssuedCertificates;
+import net.statemesh.ingress.tls.RouterAuthority;
 import net.statemesh.ingress.tls.SniContexts;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
@@ -161,10 +161,19 @@ public final class Router implements AutoCloseable {
         return start(config, RouterEnvironment.real());
     }
 
+    /** Starts a router that does not have the key of the public CA. */
+    public static Router start(RouterConfig config, RouterAuthority authority) {
+        return start(config, RouterEnvironment.real(), authority);
+    }
+
     static Router start(RouterConfig config, RouterEnvironment environment) {
+        return start(config, environment, config.localAuthority(environment));
+    }
+
+    private static Router start(RouterConfig config, RouterEnvironment environment, RouterAuthority authority) {
         Router router = new Router(config, environment);
         try {
-            router.open(config);
+            router.open(config, authority);
             return router;
         } catch (RuntimeException e) {
             router.close();
@@ -172,9 +181,7 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    private void open(RouterConfig config) {
-        CertificateAuthority authority = CertificateAuthority.load(
-                config.publicCaCertificate(), config.publicCaKey(), environment.clock(), environment.random());
+    private void open(RouterConfig config, RouterAuthority authority) {
         int maxCertificates = config.limits().maxCertificates();
         HostCertificates certificates = new HostCertificates(
                 authority, config.stateDirectory().resolve("certificates"), maxCertificates, environment.clock());
