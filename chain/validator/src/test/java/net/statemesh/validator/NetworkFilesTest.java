@@ -17,6 +17,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.NetworkAccess;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,8 @@ class NetworkFilesTest {
                 "stakeWei | \"1e18\" | an amount is a whole number of wei",
                 "epochMillis | 4000, \"epochs\": 1 | /rules/epochs: the field is unknown; accepted: blockGasLimit, ",
                 "faucet | {}, \"other\": { | /faucet/balance: the field is missing",
+                "protocolVersion | 2, \"peers\": [\"host:5050\"] | it must be ID@HOST:PORT",
+                "protocolVersion | 2, \"billing\": {} | /billing/stablecoin: the field is missing",
                 "maxValidators | 1 | the number of /founders is 2",
                 "protocolVersion | 3 | /protocolVersion is 3; this release supports 1 to 2"
             })
@@ -83,6 +86,22 @@ class NetworkFilesTest {
         assertThat(NetworkFiles.genesisHash(file, recovered))
                 .isEqualTo(NetworkFiles.genesisHash(file, NETWORK))
                 .isNotEqualTo(NetworkFiles.genesisHash(file, NETWORK.startingAt(Protocol.V1)));
+    }
+
+    @Test
+    void peersAndBillingTermsAreOptionalAndOutlastARecovery() {
+        NetworkAccess access = new NetworkAccess(
+                List.of("a".repeat(64) + "@validator.example:5050"),
+                new NetworkAccess.Billing(FOUNDERS.getFirst(), FOUNDERS.getLast(), 60, 1));
+        NetworkFiles.write(file, NETWORK);
+        assertThat(file).content().doesNotContain("peers", "billing");
+        assertThat(NetworkFile.readAccess(file)).isEqualTo(NetworkAccess.NONE);
+
+        NetworkFiles.write(file, NETWORK, access);
+        assertThat(NetworkFile.readChecked(file)).isEqualTo(NETWORK);
+
+        NetworkFiles.write(file, NETWORK.with(NetworkFiles.recovery(file, NETWORK, halted(), List.of(2L))));
+        assertThat(NetworkFile.readAccess(file)).isEqualTo(access);
     }
 
     @Test

@@ -37,6 +37,10 @@ public final class WalletCommands {
                 leaf("dispute", "Freeze the pending root against a bond.", Dispute::new),
                 leaf("resolve", "Decide a dispute as the zone's arbiter.", Resolve::new),
                 leaf("open", "Open a zone's pot, or change its settler.", OpenPot::new),
+                CommandEntry.leaf(
+                        "test-dollars",
+                        "Deploy a stablecoin without value, for a test network.",
+                        CreateTestDollars::new),
                 leaf("migrate", "Open the second-version pot of a zone that has a first-version one.", Migrate::new),
                 leaf("hold-back", "Set how long the zone holds earnings back (administrators only).", HoldBack::new));
     }

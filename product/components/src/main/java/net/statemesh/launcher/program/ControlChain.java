@@ -44,6 +44,7 @@ record ControlChain(ControlMachine machine) {
                 // Native libraries are unpacked there, and /tmp may forbid execution.
                 .asService(service -> service.withEnvironment("JDK_JAVA_OPTIONS", "\"-Djava.io.tmpdir=" + home() + "\"")
                         .confinedTo(home()))
+                .alsoReading(machine.folder().network())
                 .ports(
                         Port.tcp(VALIDATOR.rpcPort()),
                         Port.tcp(VALIDATOR.gossipPort()),

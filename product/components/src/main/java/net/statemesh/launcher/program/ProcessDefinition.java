@@ -105,6 +105,13 @@ public final class ProcessDefinition {
         return this;
     }
 
+    /** Restarts its host service also when this further file changes. */
+    ProcessDefinition alsoReading(Path file) {
+        Recipe before = recipe;
+        recipe = () -> before.service().reading(file);
+        return this;
+    }
+
     /** Runs the component as a thread of a process that it shares with the others in its place. */
     public ProcessDefinition sharing(SharedProcess process) {
         sharedProcess = Optional.of(process);

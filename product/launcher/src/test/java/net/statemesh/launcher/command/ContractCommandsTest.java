@@ -18,11 +18,16 @@ import java.util.stream.Stream;
 import net.statemesh.cli.Environment;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
+import net.statemesh.client.KeyFile;
+import net.statemesh.contracts.RegistryCalls;
+import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.launcher.Main;
+import net.statemesh.launcher.control.ZoneAuthority;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.tower.Operator;
 import net.statemesh.tower.TowerConfig;
@@ -156,6 +161,33 @@ class ContractCommandsTest {
         assertThat(ok(status)).contains(" 0% in its next election", "has revoked", remedy(node));
         ok("chain tower retire " + node.address() + " --yes --key @owner");
         assertThat(ok("chain account --key @owner")).contains("100.99");
+        assertOnlyTheCurrentDelegateAdmits(owner);
+    }
+
+    private void assertOnlyTheCurrentDelegateAdmits(String owner) {
+        String delegate = fundedAccount("delegate");
+        Address key = Address.ofHex("0x" + "33".repeat(20));
+        ZoneAuthority zone = new ZoneAuthority(new ChainClient(rpc), KeyFile.read(folder.resolve("delegate")), "eu-1");
+        List<Bytes> admission = List.of(RegistryCalls.admit("eu-1", "rack", key));
+        assertThatThrownBy(() -> zone.send("admit", admission)).hasMessageContaining("NotAuthorized");
+        assertThat(run(1, "chain zones delegate eu-1 " + delegate + " --key @delegate"))
+                .contains("owns no zone");
+
+        ok("chain zones delegate eu-1 " + delegate + " --key @owner");
+        zone.send("admit", admission);
+        assertThat(state().registry().nodeKeyOf("eu-1", "rack")).contains(key);
+        Bytes theft = RegistryCalls.offerOwnership(RegistryEntry.Kind.ZONE, "eu-1", Address.ofHex(delegate));
+        for (Bytes call : List.of(theft, RegistryCalls.multicall(List.of(theft)))) {
+            assertThatThrownBy(() -> zone.send("steal", List.of(call))).hasMessageContaining("NotAuthorized");
+        }
+
+        ok("chain zones revoke eu-1 rack --key @owner");
+        ok("chain zones delegate eu-1 none --key @owner");
+        assertThatThrownBy(() -> zone.send("admit", admission)).hasMessageContaining("NotAuthorized");
+        assertThat(state().registry().nodeKeyOf("eu-1", "rack")).isEmpty();
+        ok("chain zones update eu-1 --owner " + owner + " --key @owner");
+        ok("chain zones accept eu-1 --key @owner");
+        assertThat(ok("chain zones list")).contains(owner);
     }
 
     private String remedy(Operator node) {

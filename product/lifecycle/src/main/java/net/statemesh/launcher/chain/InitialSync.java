@@ -39,6 +39,9 @@ final class InitialSync implements AutoCloseable {
     private final SharedNetwork network;
     private final ValidatorProcess process;
 
+    /** The peers' highest block at the previous poll. A busy chain is always a little ahead of the latest one. */
+    private long target;
+
     InitialSync(SharedNetwork network, Path folder) throws IOException {
         NODE_LOG.setLevel(Level.SEVERE);
         this.network = network;
@@ -95,7 +98,9 @@ final class InitialSync implements AutoCloseable {
         boolean isRecent = time.plus(MAX_LAG)
                 .plusMillis(network.description().rules().emptyBlockMillis())
                 .isAfter(Instant.now());
-        return highest > 0 && block > 0 && isRecent && !status.path("behind").asBoolean()
+        boolean hasReachedTarget = target > 0 && block >= target;
+        target = highest;
+        return hasReachedTarget && isRecent && !status.path("behind").asBoolean()
                 ? Optional.empty()
                 : Optional.of("it has verified block " + block + " of " + highest + ", from " + time);
     }

@@ -21,7 +21,7 @@ record Customer(Setup setup, String name, Path zoneFolder) {
     Customer logIn() {
         String script = """
                 mkdir -p "$3"
-                "$0" users add "$1" --data "$2" | HOME=$3 "$0" login --data "$4"
+                "$0" users add "$1" --data "$2" | tee "$3/credentials" | HOME=$3 "$0" login --data "$4"
                 """;
         Actor user = actor();
         admin().run(

@@ -106,6 +106,22 @@ final class Setup implements AutoCloseable {
         return Path.of(zone.folder().toString().replaceFirst("-1$", "") + "-2");
     }
 
+    /** Returns the address of a machine of {@code up --engine kubernetes}. */
+    String addressOf(String machine) {
+        return admin().run(
+                        "ip",
+                        "-json",
+                        "-4",
+                        "-n",
+                        "sm-" + file("zone.json").path("network") + "-" + machine,
+                        "address",
+                        "show",
+                        "eth0")
+                .json()
+                .findPath("local")
+                .asText();
+    }
+
     JsonNode file(String name) {
         return Shell.json(zone.folder().resolve(name));
     }

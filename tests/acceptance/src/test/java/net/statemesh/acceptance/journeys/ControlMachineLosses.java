@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.acceptance.journeys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import net.statemesh.acceptance.Shell;
+
+/** The first zone grows to three control machines and loses each of them. Nobody repairs anything, and every capability continues. */
+final class ControlMachineLosses extends NetworkJourney {
+    private static final String BACKUP = "/etc/statemesh/join.age";
+    private static final String PASSPHRASE = "STATEMESH_ZONE_PASSPHRASE=twelve-characters ";
+    private static final String STREAMING =
+            "PGPASSWORD=$(cat /var/lib/statemesh/zone/postgres/password) psql -XAt -h 127.0.0.1 -p 15430 -U billing"
+                    + " -c \"select count(*) from pg_stat_replication where state = 'streaming'\"";
+    private static final long MILLICORES = 250;
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private final List<String> entries = new ArrayList<>();
+    private String survivor = Setup.CONTROL_MACHINE;
+    private Instant steadySince;
+    private String replica;
+
+    ControlMachineLosses(Customer customer) throws IOException, InterruptedException {
+        super(customer);
+    }
+
+    /** The wallet pays before the other machines join, so that the ledger is an existing one when it is first replicated. */
+    @Override
+    void perform() throws IOException {
+        setup.fund("wallet", "send", wallet.address(), dollars(DEPOSIT_MICROS));
+        pay(customer);
+        setup.admin()
+                .on(survivor, PASSPHRASE + "statemesh zone backup --no-images " + BACKUP)
+                .succeeded();
+        for (String machine : List.of("control-2", "control-3")) {
+            step(machine + " joins.");
+            String address = setup.admin().ok("dev", "node", "add", machine).strip();
+            Files.copy(onHost(survivor, BACKUP), onHost(machine, BACKUP));
+            setup.admin()
+                    .on(
+                            machine,
+                            PASSPHRASE
+                                    + "statemesh zone join %s --no-install --machine %s --address %s %s"
+                                            .formatted(
+                                                    BACKUP,
+                                                    machine,
+                                                    address,
+                                                    Optional.ofNullable(System.getProperty("statemesh.binaries"))
+                                                            .map("--binaries "::concat)
+                                                            .orElse("")))
+                    .succeeded();
+        }
+        step("The customer deploys.");
+        owner().ok("members", "add", wallet.address());
+        logins.forEach(login -> deployPage(login.actor(), APPLICATION, APPLICATION, "--cpu=" + MILLICORES + "m"));
+        deployPage("diary", "diary", "--volume=data:/data:320Mi");
+        for (String node : setup.zone().nodes()) {
+            eventually(() -> assertThat(Shell.json(onHost(node, "/etc/statemesh/tower.json"))
+                            .path("rpc"))
+                    .hasSize(3));
+        }
+        replica = replica();
+        steadySince = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(PERIOD);
+    }
+
+    @Override
+    public void finish() throws IOException, InterruptedException {
+        String primary = awaitReplicatedLedger();
+        step("The ledger's primary " + primary + " is cut off.");
+        useOtherThan(primary);
+        setup.admin().ok("dev", "node", "isolate", primary);
+        verify();
+        setup.zone().startNode(primary);
+        for (String machine : List.of("control-2", "control-3", Setup.CONTROL_MACHINE)) {
+            step(machine + " loses power while " + awaitReplicatedLedger() + " has the ledger's primary.");
+            useOtherThan(machine);
+            setup.zone().killNode(machine);
+            verify();
+            if (!machine.equals(Setup.CONTROL_MACHINE)) {
+                setup.zone().startNode(machine);
+            }
+        }
+        assertEverySecondIsChargedOnce();
+    }
+
+    /** Everything here needs something that happens after the call has begun. */
+    @Override
+    void verify() throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        long epoch =
+                json(owner(), "chain", "status", "--rpc=" + rpc).path("epoch").asLong();
+        eventually(() -> owner().kubectl("get", "pods").succeeded());
+        awaitCallsAcross();
+        step("  The zones call each other.");
+        signIn();
+        deployWithVolume();
+        step("  Sign-in, a deploy, a pull and the volume work.");
+        eventually(() -> assertThat(json(owner(), "settlement", "status", "--rpc=" + rpc)
+                        .at("/final/periodEnd")
+                        .asLong())
+                .isGreaterThan(start.getEpochSecond()));
+        awaitSettledCharges(customer, 0);
+        eventually(() -> {
+            String nodeSet = setup.admin()
+                    .kubectl(
+                            "get",
+                            "configmap",
+                            "node-set",
+                            "-n",
+                            "statemesh-system",
+                            "-o",
+                            "jsonpath={.metadata.annotations.statemesh\\.net/epoch}")
+                    .succeeded();
+            assertThat(Long.parseLong(nodeSet)).isGreaterThanOrEqualTo(epoch);
+        });
+        assertThat(setup.admin().ok("node", "list")).doesNotContain("jailed", "unelected");
+        step("  A later period is settled, and both nodes are elected again.");
+    }
+
+    private void signIn() throws IOException, InterruptedException {
+        String message = console("challenge", Map.of("address", wallet.address()))
+                .path("message")
+                .asText();
+        String signature = wallet.cast(
+                rpc,
+                "wallet",
+                "sign",
+                "--keystore=" + wallet.key(),
+                "--password-file=" + wallet.key().resolveSibling("password"),
+                message);
+        assertThat(console("", Map.of("message", message, "signature", signature))
+                        .toString())
+                .containsIgnoringCase(wallet.address());
+    }
+
+    private JsonNode console(String step, Map<String, String> body) {
+        String origin =
+                "https://console.local-1.statemesh.localhost:" + setup.zone().httpsPort();
+        return request(
+                        origin + "/api/login/wallet" + (step.isEmpty() ? "" : "/" + step),
+                        "--header",
+                        "Origin: " + origin,
+                        "--json",
+                        new ObjectMapper().valueToTree(body).toString())
+                .json();
+    }
+
+    /** A new page is a new image, which the node must pull. Its new pod must attach the volume again. */
+    private void deployWithVolume() {
+        String entry = "entry-" + entries.size();
+        entries.add(entry);
+        String url = deployPage("diary", entry, "--no-wait");
+        eventually(() -> assertThat(request(url).succeeded()).isEqualTo(entry));
+        assertThat(exec(
+                                owner(),
+                                "diary",
+                                "echo " + entry
+                                        + " >>/data/entries; busybox sync /data/entries; busybox cat /data/entries")
+                        .succeeded()
+                        .lines())
+                .containsExactlyElementsOf(entries);
+    }
+
+    private Shell.Result request(String url, String... options) {
+        return owner().curl(
+                        url,
+                        words(
+                                List.of(
+                                        "--fail-with-body",
+                                        "--max-time",
+                                        Integer.toString(RESPONSE_SECONDS),
+                                        "--connect-to",
+                                        "::" + setup.addressOf(survivor) + ":"),
+                                options));
+    }
+
+    /** One replica has run throughout, so the bill must have its CPU for exactly that time. */
+    private void assertEverySecondIsChargedOnce() {
+        assertThat(replica()).as("the replica that has run since the start").isEqualTo(replica);
+        Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+        eventually(() -> {
+            JsonNode lines = json(owner(), "bill", "--from=" + steadySince, "--to=" + end)
+                    .findPath("lines");
+            assertThat(lines.valueStream()
+                            .filter(line -> line.path("workload").asText().equals(APPLICATION)
+                                    && line.path("meter").asText().equalsIgnoreCase("cpu"))
+                            .mapToLong(line -> line.path("quantity").asLong())
+                            .sum())
+                    .as("%s", lines)
+                    .isEqualTo(MILLICORES * Duration.between(steadySince, end).toSeconds());
+        });
+        awaitVerifiedBill(customer, awaitSettledCharges(customer, 0));
+        step("Every second from " + steadySince + " to " + end + " is charged once.");
+    }
+
+    private String replica() {
+        return awaitReplicas(owner(), APPLICATION, 1)
+                .getFirst()
+                .at("/metadata/uid")
+                .asText();
+    }
+
+    /** Waits until all three machines work, and returns the one with the ledger's primary. */
+    private String awaitReplicatedLedger() {
+        AtomicReference<String> primary = new AtomicReference<>();
+        eventually(() -> {
+            JsonNode machines = setup.admin()
+                    .on(survivor, "statemesh zone control list -o json")
+                    .json();
+            assertThat(machines.findValuesAsText("api")).containsExactly("true", "true", "true");
+            JsonNode ledger = setup.admin()
+                    .kubectl("get", "configmap", "ledger-sync", "-n", "statemesh-ledger", "-o", "json")
+                    .json()
+                    .at("/metadata/annotations");
+            assertThat(ledger.path("sync_standby").asText()).isNotEmpty();
+            primary.set(ledger.path("leader").asText());
+            assertThat(setup.admin().on(primary.get(), STREAMING).succeeded().strip())
+                    .isEqualTo("2");
+        });
+        return primary.get();
+    }
+
+    /** Names below localhost resolve to one machine, so the test does what a client of {@code api.ZONE.DOMAIN} does when an address fails. */
+    private void useOtherThan(String machine) throws IOException {
+        survivor = machine.equals("control-2") ? "control-3" : "control-2";
+        for (Path file : List.of(owner().kubeconfig(), setup.admin().kubeconfig())) {
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replaceAll("https://[\\d.]+:6443", "https://" + setup.addressOf(survivor) + ":6443"));
+        }
+    }
+
+    private Path onHost(String machine, String file) {
+        return setup.zone().folder().resolve("nodes/" + machine + file);
+    }
+}
