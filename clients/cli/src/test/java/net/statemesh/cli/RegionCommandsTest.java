@@ -46,6 +46,10 @@ class RegionCommandsTest {
         "deploy web --image x --region r --cpu two,is not a quantity",
         "peers allow shop.eu-2,ZONE/PROJECT",
         "peers allow eu-2/shop --share-domain,applies to a zone",
+        "peers allow eu-2/shop --relay 10,applies to 'peers allow ZONE'",
+        "peers revoke eu-2 --relay 10,--relay 0",
+        "peers allow eu-2 --relay -1,takes 0 to 100000",
+        "peers allow eu-2 --relay 100001,takes 0 to 100000",
         "peers allow eu-2/*,ZONE/PROJECT"
     })
     void aMistakeIsExplained(String command, String message) {

@@ -14,5 +14,8 @@ public final class RegionTraffic {
     /** The name of a gateway's WireGuard interface starts with this. */
     public static final String INTERFACE_PREFIX = "smregion";
 
+    /** The mesh port from which gateway candidates send heartbeats and announcements, and at which they share state. */
+    public static final int CANDIDATE_PORT = 21_842;
+
     private RegionTraffic() {}
 }

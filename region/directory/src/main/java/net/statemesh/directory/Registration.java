@@ -4,6 +4,7 @@ package net.statemesh.directory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.contracts.RegistryCalls;
@@ -75,8 +76,13 @@ public final class Registration {
 
     /** Replaces the gateway of an existing zone, which the sender must own. Other endpoints remain. */
     public void publish(String zone, GatewayEndpoint gateway) {
+        publish(zone, List.of(gateway));
+    }
+
+    /** Publishes all candidates, unless the registry has the same ones in any order. */
+    public void publish(String zone, List<GatewayEndpoint> candidates) {
         RegistryEntry entry = registry.zone(zone).orElseThrow();
-        if (gateway.equals(ZoneEntry.of(entry).gateway())) {
+        if (Set.copyOf(endpoints(entry, candidates)).equals(Set.copyOf(entry.endpoints()))) {
             return;
         }
         if (!entry.owner().equals(sender)) {
@@ -85,11 +91,25 @@ public final class Registration {
                     "Zone " + zone + " belongs to " + entry.owner() + ", and the given key is that of " + sender + ".",
                     "choose another name, or use the key of the zone's owner");
         }
-        Stream<String> others = entry.endpoints().stream().filter(text -> !text.startsWith(GatewayEndpoint.SCHEME));
-        calls.add(RegistryCalls.setEndpoints(
-                Kind.ZONE,
-                zone,
-                Stream.concat(others, Stream.of(gateway.toString())).toList()));
+        calls.addAll(gatewayUpdate(entry, candidates));
+    }
+
+    /** Returns the call that lists these candidates in this order, or none if the entry does so already. */
+    public static List<Bytes> gatewayUpdate(RegistryEntry zone, List<GatewayEndpoint> candidates) {
+        List<String> wanted = endpoints(zone, candidates);
+        return wanted.equals(zone.endpoints())
+                ? List.of()
+                : List.of(RegistryCalls.setEndpoints(Kind.ZONE, zone.name(), wanted));
+    }
+
+    /** Standbys are left out at the registry's limit. If not even one gateway fits, the registry refuses the list. */
+    private static List<String> endpoints(RegistryEntry zone, List<GatewayEndpoint> candidates) {
+        List<String> others = zone.endpoints().stream()
+                .filter(text -> !text.startsWith(GatewayEndpoint.SCHEME))
+                .toList();
+        int free = Math.max(1, GatewayEndpoint.MAX_ADDRESSES - others.size());
+        return Stream.concat(others.stream(), candidates.stream().limit(free).map(GatewayEndpoint::toString))
+                .toList();
     }
 
     private void requireNames(String region, String zone) {

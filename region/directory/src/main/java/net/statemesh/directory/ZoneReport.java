@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.price.Prices;
@@ -20,6 +21,7 @@ import net.statemesh.mesh.membership.ZoneKey;
  * @param serving whether its API server and its router respond
  * @param prices as {@link Prices#text}; empty if the zone does not bill
  * @param peers the zones to which it has a working tunnel
+ * @param peerAddresses the gateway addresses that peers have announced and the registry lacks, by zone
  */
 public record ZoneReport(
         String zone,
@@ -29,7 +31,8 @@ public record ZoneReport(
         boolean serving,
         Capacity capacity,
         String prices,
-        List<String> peers) {
+        List<String> peers,
+        Map<String, List<Ipv4Range>> peerAddresses) {
     public static final String PATH = "/v1/report";
     static final int MAX_BYTES = 64 << 10;
     /** The maximum age of a report, and the tolerated clock skew. */
@@ -52,6 +55,20 @@ public record ZoneReport(
         prices = Prices.parse("prices", prices).text();
         peers = List.copyOf(Objects.requireNonNullElse(peers, List.of()));
         peers.forEach(peer -> RegionErrors.requireName("peer", peer));
+        peerAddresses = Map.copyOf(Objects.requireNonNullElse(peerAddresses, Map.of()));
+        peerAddresses.values().forEach(GatewayEndpoint::checked);
+    }
+
+    public ZoneReport(
+            String zone,
+            String region,
+            Ipv4Range range,
+            long issuedEpochSeconds,
+            boolean serving,
+            Capacity capacity,
+            String prices,
+            List<String> peers) {
+        this(zone, region, range, issuedEpochSeconds, serving, capacity, prices, peers, Map.of());
     }
 
     public Prices priceList() {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.statemesh.directory.Capacity.Size;
@@ -46,19 +47,8 @@ class DirectoryTest {
     void aZoneIsLiveOnlyWhileItReports() throws IOException {
         AtomicReference<byte[]> body =
                 new AtomicReference<>(report("a", "", 1_000).signedBy(KEY));
-        HttpServer server = HttpServer.create(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, ZoneReport.PATH, exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, 0);
-                        exchange.getResponseBody().write(body.get());
-                    }
-                });
-        server.start();
-        GatewayEndpoint gateway = new GatewayEndpoint(
-                Ipv4Range.of("127.0.0.1"),
-                server.getAddress().getPort(),
-                KEY.zoneKey(),
-                WireGuardSecret.generate().publicKey());
+        HttpServer server = serve(body::get);
+        GatewayEndpoint gateway = gatewayAt(server.getAddress().getPort());
         ZoneEntry live = new ZoneEntry(
                 "a",
                 "europe",
@@ -76,13 +66,45 @@ class DirectoryTest {
     }
 
     @Test
+    void aZoneIsFoundAtAStandbyThatTheRegistryOrAPeerNames() throws IOException {
+        List<Ipv4Range> standby = List.of(Ipv4Range.of("127.0.0.1"));
+        HttpServer a = serve(() -> report("a", "").signedBy(KEY));
+        HttpServer b = serve(() -> new ZoneReport(
+                        "b",
+                        "europe",
+                        RANGE,
+                        NOW.getEpochSecond(),
+                        true,
+                        report("b", "").capacity(),
+                        "",
+                        List.of("a"),
+                        Map.of("a", standby))
+                .signedBy(KEY));
+        GatewayEndpoint lost = gatewayAt(a.getAddress().getPort()).at(Ipv4Range.of("127.0.0.2"));
+        ZoneEntry outdated = new ZoneEntry("a", "europe", true, List.of(RANGE), lost);
+        try {
+            assertThat(survey(outdated)).containsExactly(Status.OFFLINE);
+            assertThat(survey(new ZoneEntry("a", "europe", true, List.of(RANGE), lost, standby)))
+                    .containsExactly(Status.LIVE);
+            assertThat(survey(
+                            outdated,
+                            new ZoneEntry(
+                                    "b",
+                                    "europe",
+                                    true,
+                                    List.of(RANGE),
+                                    gatewayAt(b.getAddress().getPort()))))
+                    .containsExactly(Status.LIVE, Status.LIVE);
+        } finally {
+            a.stop(0);
+            b.stop(0);
+        }
+    }
+
+    @Test
     void aSilentZoneDoesNotHoldUpTheList() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            GatewayEndpoint gateway = new GatewayEndpoint(
-                    Ipv4Range.of("127.0.0.1"),
-                    silent.getLocalPort(),
-                    KEY.zoneKey(),
-                    WireGuardSecret.generate().publicKey());
+            GatewayEndpoint gateway = gatewayAt(silent.getLocalPort());
 
             assertThat(Directory.survey(
                             List.of(new ZoneEntry("a", "europe", true, List.of(RANGE), gateway)),
@@ -204,5 +226,25 @@ class DirectoryTest {
                                 "",
                                 List.of(peers))
                         .signedBy(KEY));
+    }
+
+    private static HttpServer serve(Supplier<byte[]> body) throws IOException {
+        HttpServer server = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, ZoneReport.PATH, exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(body.get());
+                    }
+                });
+        server.start();
+        return server;
+    }
+
+    private static GatewayEndpoint gatewayAt(int port) {
+        return new GatewayEndpoint(
+                Ipv4Range.of("127.0.0.1"),
+                port,
+                KEY.zoneKey(),
+                WireGuardSecret.generate().publicKey());
     }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.evm.type.Address;
@@ -77,5 +79,25 @@ class RegistrationTest {
 
         assertThatThrownBy(() -> new Registration(REGISTRY, Address.ZERO).publish("a", gateway))
                 .hasMessageContaining("belongs to " + OWNER);
+    }
+
+    @Test
+    void candidatesFillTheEndpointsThatOthersLeaveFree() {
+        GatewayEndpoint gateway = new GatewayEndpoint(
+                Ipv4Range.of("192.0.2.1"),
+                1,
+                SigningKey.generate().zoneKey(),
+                WireGuardSecret.generate().publicKey());
+        List<GatewayEndpoint> eight = IntStream.rangeClosed(1, 8)
+                .mapToObj(host -> gateway.at(Ipv4Range.of("192.0.2." + host)))
+                .toList();
+        List<String> endpoints = Stream.concat(
+                        Stream.of("https://a.test"), eight.stream().limit(7).map(GatewayEndpoint::toString))
+                .toList();
+        RegistryEntry entry = new RegistryEntry("a", "europe", OWNER, true, endpoints, List.of());
+
+        assertThat(ZoneEntry.of(entry).addresses()).hasSize(7).startsWith(gateway.address());
+        assertThat(Registration.gatewayUpdate(entry, eight)).isEmpty();
+        assertThat(Registration.gatewayUpdate(entry, eight.reversed())).hasSize(1);
     }
 }

@@ -68,8 +68,8 @@ final class PeerSession implements AutoCloseable {
                 : new RemoteZone(
                         PeerStatus.of(
                                 State.UNREACHABLE,
-                                "the zone is down, its administrator has not allowed this one, or UDP "
-                                        + peer.gateway().authority() + " is blocked"),
+                                "the zone is down, its administrator has not allowed this one, or its UDP port "
+                                        + peer.gateway().port() + " is blocked"),
                         latest.offer());
     }
 

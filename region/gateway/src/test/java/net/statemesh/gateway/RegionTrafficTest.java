@@ -155,10 +155,10 @@ class RegionTrafficTest {
         Files.delete(a.folder.resolve("registry.json"));
         Files.delete(b.folder.resolve("registry.json"));
         b.disconnectApi();
-        b.killControl();
+        b.killControl(0);
         callUntilDnsNames(a.publicAddress);
 
-        b.startControl();
+        b.startControl(0);
         b.connectApi();
         callUntilDnsNames(a.publicAddress, b.publicAddress);
     }
@@ -176,7 +176,7 @@ class RegionTrafficTest {
     @Order(8)
     void aRevocationStopsOpenFlowsEvenIfTheOtherZoneIgnoresIt() throws Exception {
         assertOnlyAllowedPacketsArrived();
-        a.killControl();
+        a.killControl(0);
         b.allow("stock", "a.nobody");
         b.awaitStatus("stock", "a.nobody");
         send(shop, stock, "denied-after-revocation");

@@ -109,7 +109,7 @@ public final class Mesh implements AutoCloseable {
                 PosixFilePermissions.asFileAttribute(AtomicFile.OWNER_ONLY)));
         reconciler.reconcile();
         MeshConfig config = reconciler.applied().topology().config();
-        parts.keep(new ProbeLoop(config.address(), paths, reconciler::wake));
+        parts.keep(new ProbeLoop(config.address(), paths, reconciler.gateway(), reconciler::wake));
         store.onChange(reconciler::wake);
         parts.keep(Daemon.start(
                 "mesh-checkpoint", Set.of(IOException.class), new Checkpoint(folder, store, candidates)::awaitAndSave));

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
+import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.path.Link;
 import net.statemesh.mesh.path.PathTable;
 import net.statemesh.mesh.path.Probe;
@@ -35,11 +36,13 @@ final class ProbeLoop implements AutoCloseable {
     private final ByteBuffer buffer = ByteBuffer.allocate(Probe.HEADER_BYTES);
     private final Selector selector;
     private final PathTable paths;
+    private final ActiveGateway gateway;
     private final Runnable routesChanged;
     private long nextTickMicros = nowMicros();
 
-    ProbeLoop(Ipv4Range address, PathTable paths, Runnable routesChanged) throws IOException {
+    ProbeLoop(Ipv4Range address, PathTable paths, ActiveGateway gateway, Runnable routesChanged) throws IOException {
         this.paths = paths;
+        this.gateway = gateway;
         this.routesChanged = routesChanged;
         try {
             for (int slot = 0; slot < Link.SLOTS; slot++) {
@@ -90,10 +93,16 @@ final class ProbeLoop implements AutoCloseable {
                 i++) {
             int peer = ByteBuffer.wrap(from.getAddress().getAddress()).getInt();
             Optional<Probe> probe = Probe.decode(buffer.flip());
-            if (probe.isPresent() && paths.received(peer, probe.get(), nowMicros(), this::send)) {
+            if (probe.isPresent() && changesRoutes(peer, from.getPort(), probe.get())) {
                 routesChanged.run();
             }
         }
+    }
+
+    private boolean changesRoutes(int peer, int port, Probe probe) {
+        return probe.kind() == Probe.Kind.GATEWAY
+                ? port == RegionTraffic.CANDIDATE_PORT && gateway.announced(peer, probe.sentMicros(), nowMicros())
+                : paths.received(peer, probe, nowMicros(), this::send);
     }
 
     private void send(int peer, Link link, Probe probe) {

@@ -17,6 +17,7 @@ import net.statemesh.mesh.linux.Routes;
 import net.statemesh.mesh.linux.WireGuard;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.Membership;
+import net.statemesh.mesh.path.Link;
 import net.statemesh.mesh.path.PathTable;
 import net.statemesh.mesh.path.Topology;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ final class Reconciler {
     private final Candidates candidates;
     private final Tunnels tunnels;
     private final Routes routes = new Routes();
+    private final ActiveGateway gateway = new ActiveGateway();
     private final Semaphore wakeups = new Semaphore(0);
     private volatile Applied applied;
     private volatile String problem = "";
@@ -51,7 +53,12 @@ final class Reconciler {
         this.paths = paths;
         this.candidates = candidates;
         tunnels = new Tunnels(paths, candidates);
+        gateway.update(initial);
         applied = new Applied(initial, Map.of(), "");
+    }
+
+    ActiveGateway gateway() {
+        return gateway;
     }
 
     Applied applied() {
@@ -97,8 +104,13 @@ final class Reconciler {
         if (changed) {
             topology = Topology.of(topology.config(), membership, keys.keyring());
             paths.update(topology);
+            gateway.update(topology);
         }
-        if (changed || poll) {
+        if (polls == 0 && topology.gateway().isPresent()) {
+            Optional.ofNullable(WireGuard.read().get(Link.DIRECT.device())).ifPresent(gateway::resume);
+        }
+        topology = topology.withGateway(gateway.current());
+        if (changed || poll || !topology.gateway().equals(applied.topology().gateway())) {
             applied = configure(topology, poll);
         }
         routes.apply(topology, paths);

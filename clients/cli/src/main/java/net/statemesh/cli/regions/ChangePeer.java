@@ -15,6 +15,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.directory.RegionErrors;
 import net.statemesh.machine.DnsNames;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,6 +42,13 @@ final class ChangePeer implements Callable<Integer> {
             description =
                     "Allow the zone to be a name server of the regional domain and to obtain certificates for it. With 'revoke', withdraw only that.")
     private boolean shareDomain;
+
+    @Option(
+            names = "--relay",
+            paramLabel = "MBITS",
+            description =
+                    "With 'allow', relay the zone's encrypted traffic to the other zones with this option, at up to this many megabits per second. 0 ends the relaying.")
+    private @Nullable Integer relayMegabits;
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -69,6 +77,7 @@ final class ChangePeer implements Callable<Integer> {
                     "--share-domain applies to a zone, but '" + peer + "' is a project.",
                     "leave out --share-domain");
         }
+        requireValidRelay(remote.isEmpty());
         String namespace = remote.isPresent() ? project.name(session) : SystemNames.NAMESPACE;
         try (ApiClient api = zone.apply(session).api()) {
             String home = ZoneMembership.read(api).zone();
@@ -81,11 +90,16 @@ final class ChangePeer implements Callable<Integer> {
             }
             String self = remote.isPresent() ? home + "/" + namespace : home;
             boolean changed = store(api, namespace, remote.map(ZoneProject::key).orElse(peer));
+            if (relayMegabits != null) {
+                api.mergePatch(ZoneMembership.peersPath(namespace), relayPatch(relayMegabits));
+                changed = true;
+            }
             session.console()
                     .done(self
                             + (allow ? " allows " : changed ? " no longer allows " : " did not allow ")
                             + peer
                             + (shareDomain ? " to share the regional domain" : "")
+                            + relaying()
                             + (changed ? "" : ", so nothing has changed"));
             if (allow) {
                 session.console()
@@ -96,6 +110,35 @@ final class ChangePeer implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private void requireValidRelay(boolean isZone) {
+        if (relayMegabits != null
+                && (!allow || !isZone || relayMegabits != RegionNames.relayMegabits(relayMegabits.toString()))) {
+            throw RegionErrors.error(
+                    RegionErrors.INVALID,
+                    "--relay " + relayMegabits + " is not accepted. It applies to 'peers allow ZONE', and takes 0 to "
+                            + RegionNames.MAX_RELAY_MEGABITS + " megabits per second.",
+                    "to relay for a zone: statemesh peers allow ZONE --relay 100",
+                    "to end the relaying: statemesh peers allow ZONE --relay 0");
+        }
+    }
+
+    private String relaying() {
+        if (relayMegabits == null) {
+            return "";
+        }
+        return relayMegabits == 0
+                ? ", and does not relay for it"
+                : ", and relays up to " + relayMegabits + " Mbit/s for it";
+    }
+
+    private ObjectNode relayPatch(int megabits) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata")
+                .putObject("annotations")
+                .put(RegionNames.RELAY_PREFIX + peer, megabits == 0 ? null : Integer.toString(megabits));
+        return patch;
     }
 
     /** The ConfigMap is never deleted, because its UID identifies the project to its peers. */
@@ -116,7 +159,8 @@ final class ChangePeer implements Callable<Integer> {
         if (present.isEmpty()) {
             api.apply(path, TokenAccounts.object("v1", "ConfigMap", RegionNames.PEERS), false);
         }
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        boolean revokesZone = !allow && !shareDomain && namespace.equals(SystemNames.NAMESPACE);
+        ObjectNode patch = revokesZone ? relayPatch(0) : JsonNodeFactory.instance.objectNode();
         if (shareDomain) {
             patch.putObject("data").put(key, allow ? RegionNames.SHARE_DOMAIN : "");
         } else {

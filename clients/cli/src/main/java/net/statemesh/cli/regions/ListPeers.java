@@ -35,7 +35,7 @@ final class ListPeers implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    record Row(String peer, String state, String reason, boolean sharesDomain) {}
+    record Row(String peer, String state, String reason, boolean sharesDomain, int relayMegabits) {}
 
     ListPeers(Session session) {
         this.session = session;
@@ -65,13 +65,19 @@ final class ListPeers implements Callable<Integer> {
                                 statuses.path(key)
                                         .path("reason")
                                         .asText("the region service has not accepted this entry yet"),
-                                map.path("data").path(key).asText().equals(RegionNames.SHARE_DOMAIN))));
+                                map.path("data").path(key).asText().equals(RegionNames.SHARE_DOMAIN),
+                                RegionNames.relayMegabits(map.at("/metadata/annotations")
+                                        .path(RegionNames.RELAY_PREFIX + key)
+                                        .asText()))));
             }
             new Listing<Row>(
                             List.of(
                                     Column.of("PEER", Row::peer),
                                     Column.of("STATE", Row::state),
                                     Column.of("DOMAIN", row -> row.sharesDomain ? "shared" : "-"),
+                                    Column.of(
+                                            "RELAY",
+                                            row -> row.relayMegabits == 0 ? "-" : row.relayMegabits + " Mbit/s"),
                                     Column.of("REASON", Row::reason)),
                             Row::peer,
                             Json::tree)

@@ -3,6 +3,7 @@ package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.directory.GatewayEndpoint;
+import net.statemesh.directory.Registration;
 import net.statemesh.directory.ZoneRegistry;
 import net.statemesh.directory.ZoneReport;
 import net.statemesh.gateway.GatewayConfig;
@@ -21,10 +23,13 @@ import net.statemesh.identity.Subject;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.control.SharedGateway;
+import net.statemesh.launcher.control.ZoneAuthority;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.launcher.network.GatewayNamespace;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.KubeconfigAccess;
@@ -82,8 +87,25 @@ public final class RegionProgram implements Program {
                         KubeconfigAccess.read(file.resolveSibling(KUBECONFIG)),
                         () -> config.chain().isEmpty()
                                 ? List.of()
-                                : ZoneRegistry.read(chain.now()).entriesIn(config.region()))) {
+                                : ZoneRegistry.read(chain.now()).entriesIn(config.region()),
+                        candidates ->
+                                publish(new ZoneFolder(file.resolveSibling("..").normalize()), candidates))) {
             life.untilSignalled();
+        }
+    }
+
+    /** Only a zone with a delegated key can do this. */
+    private static void publish(ZoneFolder folder, List<GatewayEndpoint> candidates) {
+        try {
+            ControlMachine machine = ControlMachine.read(folder);
+            ZoneAuthority.delegated(machine)
+                    .ifPresent(authority -> ZoneRegistry.read(authority.state())
+                            .zone(machine.settings().name())
+                            .map(entry -> Registration.gatewayUpdate(entry, candidates))
+                            .filter(calls -> !calls.isEmpty())
+                            .ifPresent(calls -> authority.send("publish the gateway candidates", calls)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -163,12 +185,16 @@ public final class RegionProgram implements Program {
                                     zone.chain().isEmpty() ? List.of() : zone.chainUrls(),
                                     tunnel,
                                     "127.0.0.1:" + zone.httpsPort(),
-                                    List.of())));
+                                    List.of(),
+                                    machine.home(MeshService.NAME).toString())));
                 })
                 .sharing(SharedProcess.MACHINE)
                 .ports(Port.tcp(GatewayEndpoint.DEFAULT_PORT), Port.udp(GatewayEndpoint.DEFAULT_PORT))
                 .backedUp(RegionRecord.file(folder), RegionRecord.home(folder).resolve(GatewayKeys.FILE))
-                .beforeStart(administrator -> RegionRoles.install(administrator, region(folder), zone.domain()))
+                .beforeStart(administrator -> {
+                    RegionRoles.install(administrator, region(folder), zone.domain());
+                    SharedGateway.publish(administrator, folder);
+                })
                 .readyUnless(() -> missingReport("127.0.0.1"));
     }
 }

@@ -81,6 +81,11 @@ public record ControlPlane(
     public ControlMachine startZone(ControlMachine before, UnaryOperator<ZoneSettings> change) throws IOException {
         try (KubernetesClient administrator = before.administrator()) {
             progress.doing("zone", "installing resource definitions, roles and policies");
+            progress.retry(KubernetesServers.API_SERVER, () -> {
+                if (SharedGateway.adopt(administrator, before.folder())) {
+                    issueCertificates(before);
+                }
+            });
             progress.retry(
                     KubernetesServers.API_SERVER,
                     () -> before.save(ZoneObjects.install(administrator, before, components(before), change)));

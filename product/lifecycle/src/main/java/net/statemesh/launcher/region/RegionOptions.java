@@ -1,38 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.region;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.RegistryAccount;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.cluster.ClusterErrors;
+import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.RegionErrors;
 import net.statemesh.directory.Registration;
 import net.statemesh.gateway.GatewayKeys;
+import net.statemesh.gateway.election.ElectionLoop;
 import net.statemesh.gateway.linux.Tunnel;
 import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.MachineSetup;
 import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.control.SharedGateway;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.membership.Grant;
+import net.statemesh.mesh.state.MeshFolder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Mixin of {@code zone create}: registers the zone in a region, and makes this machine its gateway. */
+/** Mixin of {@code zone create}: registers the zone in a region, and publishes its gateway candidates. */
 public final class RegionOptions {
     @Option(
             names = "--region",
             paramLabel = "REGION",
             description =
-                    "Register the zone in this region, with a free address range, and make this machine its gateway. It needs --network or --chain, and the --key of the region's or the zone's owner.")
+                    "Register the zone in this region, with a free address range, and publish its gateway candidates. It needs --network or --chain, and the --key of the region's or the zone's owner.")
     private @Nullable String region;
 
     @Mixin
@@ -94,13 +102,20 @@ public final class RegionOptions {
                 true,
                 wanted.range().or(() -> existing.map(ControlMachine::addresses)),
                 Tunnel.hostNetworks());
+        if (existing.isPresent() && existing.get().record().members().size() > 1) {
+            try (KubernetesClient administrator = existing.get().administrator()) {
+                setup.plane()
+                        .progress()
+                        .retry(KubernetesServers.API_SERVER, () -> SharedGateway.adopt(administrator, folder));
+            }
+        }
         GatewayKeys keys = GatewayKeys.readOrGenerate(RegionRecord.home(folder));
         GatewayEndpoint endpoint = keys.endpoint(address, GatewayEndpoint.DEFAULT_PORT);
         registration
                 .gatewayOf(wanted.name())
-                .filter(other -> !other.equals(endpoint))
+                .filter(other -> existing.isPresent() ? !other.isSameGateway(endpoint) : !other.equals(endpoint))
                 .ifPresent(other -> requireReplaceable(wanted, existing, other));
-        registration.publish(wanted.name(), endpoint);
+        registration.publish(wanted.name(), candidates(folder, endpoint));
         ZoneCreation creation = wanted.withRange(range);
         creation.check(folder, setup, billing);
         if (RegionRecord.in(folder).isEmpty()) {
@@ -113,6 +128,16 @@ public final class RegionOptions {
         session.console()
                 .done("registered zone " + wanted.name() + " in region " + region + " with the range " + range);
         return creation;
+    }
+
+    private static List<GatewayEndpoint> candidates(ZoneFolder folder, GatewayEndpoint own) {
+        List<Grant> members = new MeshFolder(folder.root().resolve(MeshService.NAME))
+                .membership()
+                .grants();
+        List<Ipv4Range> addresses = ElectionLoop.publicAddresses(ElectionLoop.candidates(members).stream());
+        return Stream.concat(addresses.stream().map(own::at), Stream.of(own))
+                .distinct()
+                .toList();
     }
 
     private static void requireFreePorts() {

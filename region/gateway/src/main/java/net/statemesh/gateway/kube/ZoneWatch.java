@@ -15,7 +15,9 @@ import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ConsistentIndex;
@@ -76,6 +78,21 @@ public final class ZoneWatch implements AutoCloseable {
                 .flatMap(secret -> CertificateSecrets.text(secret, CertificateSecrets.DNS_PROOFS)
                         .lines())
                 .toList();
+    }
+
+    /** Returns the zones for which the administrator relays, with their limits in megabits per second. */
+    public Map<String, Integer> transitMegabits() {
+        Map<String, Integer> limits = new HashMap<>();
+        in(SystemNames.NAMESPACE, peers)
+                .forEach(map -> map.getData()
+                        .keySet()
+                        .forEach(zone -> limits.put(
+                                zone,
+                                RegionNames.relayMegabits(map.getMetadata()
+                                        .getAnnotations()
+                                        .getOrDefault(RegionNames.RELAY_PREFIX + zone, "")))));
+        limits.values().removeIf(megabits -> megabits == 0);
+        return limits;
     }
 
     public boolean isConnected() {

@@ -14,6 +14,7 @@ import net.statemesh.gateway.plan.ProjectLinks;
 import net.statemesh.gateway.plan.RegionAddresses;
 import net.statemesh.gateway.plan.RelayPorts;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.RegionTraffic;
 
 /**
  * The gateway's nftables table. Pod traffic is filtered without connection tracking, so a revocation also ends open
@@ -24,6 +25,21 @@ final class GatewayFilter {
     static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
 
     private static final String CHAINS = """
+            # While another candidate is active and this one is not, the tunnels are closed even without this process.
+            set rival { type inet_proto; flags dynamic, timeout; timeout 3s; size 16; }
+            set active { type inet_proto; flags dynamic, timeout; timeout 1s; size 16; }
+            chain election {
+                ip saddr != $routers drop
+                udp sport $candidates @th,64,16 0x0101 ip saddr $address update @active { ip protocol }
+                udp sport $candidates @th,64,16 0x0101 ip saddr != $address update @rival { ip protocol }
+            }
+            chain from_host {
+                type filter hook output priority -20;
+                udp sport $port ip protocol @rival ip protocol != @active counter drop
+                # A relayed packet grows with each encapsulation, so this ends a loop.
+                oifname $wireguard udp sport $port meta length > $mtu counter drop
+                oifname $wireguard icmp type redirect drop
+            }
             chain arriving {
                 type filter hook prerouting priority raw;
                 # The addresses of other zones are authentic only inside the tunnel.
@@ -33,14 +49,18 @@ final class GatewayFilter {
             }
             chain to_host {
                 type filter hook input priority -20;
+                ip daddr $address meta l4proto { tcp, udp } th dport $candidates jump election
                 iifname != $wireguard ip daddr != $own_end accept
                 ct state established,related accept
                 ip saddr @gateways ip daddr $own_end tcp dport $offers accept
+                ip saddr . udp sport @transit ip daddr $own_end udp dport $port accept
                 counter drop
             }
             chain through_host {
                 type filter hook forward priority -20;
                 iifname != $wireguard oifname != $wireguard accept
+                # Only the transit table gives a forwarded packet this source.
+                iifname $wireguard oifname $wireguard ip saddr $own_end accept
                 tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu
                 oifname $wireguard ip saddr vmap @projects
                 iifname $wireguard ip daddr vmap @projects
@@ -80,6 +100,9 @@ final class GatewayFilter {
                 define own_end = %s
                 define routers = %s
                 define offers = %s
+                define port = %s
+                define candidates = %s
+                define mtu = %s
                 table %s {
                 """.formatted(
                                 settings.device(),
@@ -87,6 +110,9 @@ final class GatewayFilter {
                                 RegionAddresses.tunnel(settings.range()),
                                 new ZoneAddresses(settings.range()).control(),
                                 Tunnel.OFFER_PORT,
+                                settings.port(),
+                                RegionTraffic.CANDIDATE_PORT,
+                                Tunnel.MTU_BYTES,
                                 TABLE)
                 + collection(
                         "set zones",
@@ -110,6 +136,12 @@ final class GatewayFilter {
                         relays.entrySet().stream()
                                 .map(relay -> relay.getKey() + " : "
                                         + element(relay.getValue().target())))
+                + collection(
+                        "set transit",
+                        "ipv4_addr . inet_service",
+                        wanted.paths().values().stream()
+                                .flatMap(paths -> paths.relayed().keySet().stream())
+                                .map(relay -> relay.host() + " . " + relay.port()))
                 + projects(wanted.links()) + CHAINS + "}\n";
     }
 
@@ -146,7 +178,7 @@ final class GatewayFilter {
         return target.address() + " . " + target.port();
     }
 
-    private static String collection(String name, String type, Stream<?> elements) {
+    static String collection(String name, String type, Stream<?> elements) {
         String listed = elements.map(Object::toString).distinct().sorted().collect(Collectors.joining(", "));
         return name + " { type " + type + ";" + (listed.isEmpty() ? "" : " elements = { " + listed + " };") + " }\n";
     }

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import net.statemesh.gateway.plan.Forwarding;
 import net.statemesh.gateway.plan.Peer;
 import net.statemesh.gateway.plan.RegionAddresses;
@@ -32,7 +32,11 @@ public final class Tunnel {
     /** The TCP port, inside the tunnel, at which a gateway serves its offers. */
     public static final int OFFER_PORT = 21_841;
 
-    private static final int MTU_BYTES = 1420;
+    static final int MTU_BYTES = 1420;
+    /** It leaves space for a second set of IP, UDP and WireGuard headers. */
+    private static final int RELAYED_MTU_BYTES = MTU_BYTES - 60;
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration AUDIT_INTERVAL = Duration.ofSeconds(3);
 
     /**
@@ -47,7 +51,10 @@ public final class Tunnel {
     private final WireGuardSecret key;
     private final String device;
     private @Nullable Forwarding applied;
+    private final TunnelPeers peers;
+    private Map<String, String> relays = Map.of();
     private long auditedNanos;
+    private long polledNanos = System.nanoTime();
 
     /**
      * Creates the interface if it is missing. The peers and rules of an earlier process remain until {@link #apply}.
@@ -56,6 +63,7 @@ public final class Tunnel {
         this.settings = settings;
         this.key = key;
         this.device = settings.device();
+        peers = new TunnelPeers(device, key.publicKey());
         ensureDevice(true);
     }
 
@@ -66,15 +74,73 @@ public final class Tunnel {
                 || !before.peers().equals(wanted.peers())
                 || System.nanoTime() - auditedNanos > AUDIT_INTERVAL.toNanos();
         applied = null;
-        if (!wanted.equals(before) || (audit && !Tool.run("nft list tables").contains(GatewayFilter.TABLE))) {
-            Tool.run("nft -f -", GatewayFilter.script(settings, wanted));
+        applyFilters(audit && !hasTables() ? null : before, wanted);
+        boolean poll = !wanted.peers().isEmpty() && System.nanoTime() - polledNanos >= POLL_INTERVAL.toNanos();
+        if (poll) {
+            polledNanos = System.nanoTime();
+        }
+        if (audit || poll) {
+            Map<WireGuardKey, WireGuard.Session> present = ensureDevice(before == null);
+            Map<String, String> latest = relaysIn(wanted);
+            // The handshake of a relayed tunnel needs the route to its relay.
+            if (audit || present.isEmpty() || !latest.equals(relays)) {
+                relays = latest;
+                applyRoutes(wanted.peers());
+            }
+            peers.apply(present, wanted, poll);
         }
         if (audit) {
-            applyPeers(ensureDevice(before == null), wanted.peers());
-            applyRoutes(wanted.peers());
             auditedNanos = System.nanoTime();
         }
         applied = wanted;
+    }
+
+    /** Returns the time until {@link #apply} should check the tunnels again. */
+    public Duration untilNextPoll() {
+        Duration left = POLL_INTERVAL.minusNanos(System.nanoTime() - polledNanos);
+        return applied == null || applied.peers().isEmpty() ? POLL_INTERVAL : left;
+    }
+
+    /** Returns the relaying zone of each peer that is not reached directly. */
+    public Map<String, String> relays() {
+        return relays;
+    }
+
+    /** Returns where each peer was last reached. Any thread may call it. */
+    public Map<String, Endpoint> endpoints() {
+        return peers.endpoints();
+    }
+
+    /** Lets new tunnels start at the {@link #endpoints} of another candidate. */
+    public void startAt(Map<String, Endpoint> endpoints) {
+        peers.startAt(endpoints);
+    }
+
+    /** Returns whether there are tunnels, and none of them receives anything. Any thread may call it. */
+    public boolean isSilent() {
+        return peers.areSilent();
+    }
+
+    private static boolean hasTables() throws IOException {
+        String tables = Tool.run("nft list tables");
+        return tables.contains(GatewayFilter.TABLE) && tables.contains(TransitFilter.TABLE);
+    }
+
+    private void applyFilters(@Nullable Forwarding before, Forwarding wanted) throws IOException {
+        if (!wanted.equals(before)) {
+            String transit = TransitFilter.script(settings, wanted);
+            boolean same = before != null && transit.equals(TransitFilter.script(settings, before));
+            Tool.run("nft -f -", GatewayFilter.script(settings, wanted) + (same ? "" : transit));
+        }
+    }
+
+    private Map<String, String> relaysIn(Forwarding wanted) {
+        Map<String, String> found = new HashMap<>();
+        wanted.paths()
+                .forEach((zone, paths) -> Optional.ofNullable(endpoints().get(zone))
+                        .map(paths.relayed()::get)
+                        .ifPresent(relay -> found.put(zone, relay)));
+        return found;
     }
 
     /** Removes the interface and the table. The process must have stopped. */
@@ -82,7 +148,7 @@ public final class Tunnel {
         if (WireGuard.read(device).containsKey(device)) {
             Tool.run("ip link delete " + device);
         }
-        Tool.run("nft -f -", GatewayFilter.REMOVAL);
+        Tool.run("nft -f -", GatewayFilter.REMOVAL + TransitFilter.REMOVAL);
     }
 
     /** Returns the IPv4 networks that this machine is attached to. */
@@ -115,36 +181,22 @@ public final class Tunnel {
         return found == null ? Map.of() : found.peers();
     }
 
-    private void applyPeers(Map<WireGuardKey, WireGuard.Session> present, List<Peer> peers) throws IOException {
-        Map<WireGuardKey, WireGuard.PeerSettings> wanted = new HashMap<>();
-        peers.forEach(peer -> wanted.put(
-                peer.gateway().wireGuardKey(),
-                new WireGuard.PeerSettings(
-                        Endpoint.parse(peer.gateway().authority()),
-                        Set.copyOf(RegionAddresses.routed(peer.range())),
-                        true)));
-        WireGuard.remove(
-                device,
-                present.keySet().stream()
-                        .filter(peer -> !wanted.containsKey(peer))
-                        .toList());
-        present.forEach((peer, session) -> wanted.remove(peer, session.settings()));
-        WireGuard.configure(device, wanted);
-    }
-
-    private void applyRoutes(List<Peer> peers) throws IOException {
-        Set<String> stale =
-                new HashSet<>(Tool.json("ip -4 -json route show dev " + device).findValuesAsText("dst"));
+    private void applyRoutes(List<Peer> zones) throws IOException {
+        Map<String, Integer> stale = new HashMap<>();
+        Tool.json("ip -4 -json route show dev " + device)
+                .forEach(route -> stale.put(
+                        route.path("dst").asText(), route.findPath("mtu").asInt(MTU_BYTES)));
         List<String> commands = new ArrayList<>();
-        for (Peer peer : peers) {
+        for (Peer peer : zones) {
+            int mtu = relays.containsKey(peer.name()) ? RELAYED_MTU_BYTES : MTU_BYTES;
             for (Ipv4Range range : RegionAddresses.routed(peer.range())) {
-                if (!stale.remove(range.toString())) {
+                if (!Objects.equals(stale.remove(range.toString()), mtu)) {
                     commands.add("route replace " + range + " dev " + device + " src "
-                            + RegionAddresses.tunnel(settings.range()));
+                            + RegionAddresses.tunnel(settings.range()) + " mtu " + mtu);
                 }
             }
         }
-        stale.forEach(range -> commands.add("route delete " + range + " dev " + device));
+        stale.keySet().forEach(range -> commands.add("route delete " + range + " dev " + device));
         Tool.ipBatch(commands);
     }
 }

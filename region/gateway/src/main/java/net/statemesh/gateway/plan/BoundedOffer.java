@@ -16,7 +16,8 @@ public record BoundedOffer(Offer offer, Set<String> omittedProjects) {
         Map<String, Long> sizes = new TreeMap<>();
         whole.projects().forEach(each -> sizes.merge(each.project(), bytes(each), Long::sum));
         whole.failover().forEach(each -> sizes.merge(each.project(), bytes(each), Long::sum));
-        long total = bytes(new Offer(whole.zone(), List.of(), List.of(), whole.edge()));
+        long total =
+                bytes(new Offer(whole.zone(), List.of(), List.of(), whole.edge(), whole.gateways(), whole.relaysTo()));
         Set<String> omitted = new TreeSet<>();
         for (Map.Entry<String, Long> project :
                 sizes.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
@@ -34,7 +35,9 @@ public record BoundedOffer(Offer offer, Set<String> omittedProjects) {
                         whole.failover().stream()
                                 .filter(each -> !omitted.contains(each.project()))
                                 .toList(),
-                        whole.edge()),
+                        whole.edge(),
+                        whole.gateways(),
+                        whole.relaysTo()),
                 omitted);
     }
 

@@ -7,7 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.region.RegionNames;
 import net.statemesh.api.region.ZoneProject;
+import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +20,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param projects those that allow at least one project of the peer
  * @param failover the applications whose partner is in the peer
+ * @param gateways the public addresses of the zone's gateway candidates
+ * @param relaysTo the zones to which it relays the peer's tunnels
  */
-public record Offer(String zone, List<Export> projects, List<Failover> failover, Edge edge) {
+public record Offer(
+        String zone,
+        List<Export> projects,
+        List<Failover> failover,
+        Edge edge,
+        List<Ipv4Range> gateways,
+        List<String> relaysTo) {
     public static final int MAX_BYTES = 8 << 20;
     public static final int MAX_PODS = 1_000;
     public static final int MAX_SERVICES = 64;
@@ -34,6 +44,16 @@ public record Offer(String zone, List<Export> projects, List<Failover> failover,
         projects = List.copyOf(projects);
         failover = List.copyOf(failover);
         Objects.requireNonNull(edge, "edge");
+        gateways = GatewayEndpoint.checked(gateways);
+        relaysTo = limited(Objects.requireNonNullElse(relaysTo, List.of()), RegionNames.MAX_PEERS, "relaysTo");
+    }
+
+    public Offer(String zone, List<Export> projects, List<Failover> failover, Edge edge) {
+        this(zone, projects, failover, edge, List.of(), List.of());
+    }
+
+    public Offer withPaths(List<Ipv4Range> ownGateways, List<String> relayedZones) {
+        return new Offer(zone, projects, failover, edge, ownGateways, relayedZones);
     }
 
     /**

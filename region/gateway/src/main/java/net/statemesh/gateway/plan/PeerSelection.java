@@ -45,7 +45,7 @@ public record PeerSelection(List<Peer> accepted, Map<String, String> refused) {
                 candidates.add(new Peer(name, entry.ranges().getFirst(), entry.gateway()));
             }
         }
-        candidates.sort(Comparator.comparing(peer -> !previous.contains(peer)));
+        candidates.sort(Comparator.comparing(peer -> previous.stream().noneMatch(peer::isSameZone)));
         List<Peer> taken = new ArrayList<>(List.of(home.self));
         candidates.forEach(peer -> conflict(peer, taken, home.networks)
                 .ifPresentOrElse(reason -> refused.put(peer.name(), reason), () -> taken.add(peer)));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.directory.GatewayEndpoint;
 import net.statemesh.directory.ZoneEntry;
 import net.statemesh.gateway.GatewayConfig;
 import net.statemesh.gateway.RegionService;
@@ -22,15 +23,16 @@ import net.statemesh.node.host.NodeAddresses;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
 
-/** The services of one machine. The arguments are the zone's folder, and {@code control} or {@code node}. A file stands for the chain. */
+/** The services of one machine. The arguments are the zone's folder, and the machine's name. A file stands for the chain. */
 final class LabProcess {
     private LabProcess() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path folder = Path.of(arguments[0]);
-        boolean control = arguments[1].equals("control");
-        GatewayConfig config = MeshJson.read(Files.readAllBytes(folder.resolve("gateway.json")), GatewayConfig.class);
-        Config access = LabApi.access(folder, arguments[1], LabApi.RELAY_PORT);
+        boolean control = arguments[1].startsWith("control");
+        Path home = folder.resolve((control ? arguments[1] : "control") + "-region");
+        GatewayConfig config = MeshJson.read(Files.readAllBytes(home.resolve("gateway.json")), GatewayConfig.class);
+        Config access = LabApi.access(folder, control ? "control" : "node", LabApi.RELAY_PORT);
         try (Parts parts = new Parts()) {
             parts.keep(Mesh.start(
                     new MeshFolder(folder.resolve(arguments[1])),
@@ -38,10 +40,14 @@ final class LabProcess {
             if (control) {
                 parts.keep(RegionService.start(
                         config,
-                        folder,
+                        home,
                         access,
-                        () -> List.of(MeshJson.read(
-                                Files.readAllBytes(folder.resolve("registry.json")), ZoneEntry[].class))));
+                        () -> List.of(
+                                MeshJson.read(Files.readAllBytes(folder.resolve("registry.json")), ZoneEntry[].class)),
+                        candidates -> System.out.println("published "
+                                + candidates.stream()
+                                        .map(GatewayEndpoint::address)
+                                        .toList())));
             } else {
                 ZoneAddresses zone = new ZoneAddresses(config.tunnel().range());
                 parts.keep(NetworkService.start(

@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -44,7 +47,7 @@ import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.state.MeshConfig;
 import net.statemesh.mesh.state.MeshFolder;
 
-/** A zone as on real machines: a control machine with the gateway and a node with the pod network, connected by the mesh. */
+/** A zone as on real machines: control machines with the gateway and a node with the pod network, connected by the mesh. */
 public final class LabZone implements AutoCloseable {
     public static final String REGION = "europe";
     public static final String DOMAIN = "example.test";
@@ -58,32 +61,35 @@ public final class LabZone implements AutoCloseable {
     public final ZoneEntry entry;
     public final String publicAddress;
     private final LabApi api;
-    private String controlProcess;
+    public final List<Machine> controls = new ArrayList<>();
+    public final List<String> publicAddresses = new ArrayList<>();
+    private final Map<Integer, String> controlProcesses = new HashMap<>();
+    private boolean nodeStarted;
 
     public LabZone(Lab lab, Path root, String name, int number) throws IOException, InterruptedException {
+        this(lab, root, name, number, 1);
+    }
+
+    /** The registry entry names only the first control machine. */
+    public LabZone(Lab lab, Path root, String name, int number, int controlMachines)
+            throws IOException, InterruptedException {
         this.name = name;
         folder = Files.createDirectories(root.resolve(name));
         addresses = ZoneAddresses.parse("range", "10." + (128 + 4 * number) + ".0.0/14");
-        control = lab.bareMachine(10 * number);
+        for (int i = 0; i < controlMachines; i++) {
+            controls.add(lab.bareMachine(10 * number + 2 * i));
+            publicAddresses.add(lab.internet().address(10 * number + 2 * i));
+        }
+        control = controls.getFirst();
         node = lab.bareMachine(10 * number + 1);
         publicAddress = lab.internet().address(10 * number);
         GatewayKeys keys = GatewayKeys.readOrGenerate(folder);
-        keys.store(folder);
         entry = new ZoneEntry(
                 name,
                 REGION,
                 true,
                 List.of(addresses.range()),
                 keys.endpoint(Ipv4Range.of(publicAddress), GatewayEndpoint.DEFAULT_PORT));
-        Tunnel.Settings tunnel = new Tunnel.Settings(
-                RegionTraffic.INTERFACE_PREFIX,
-                GatewayEndpoint.DEFAULT_PORT,
-                addresses.range(),
-                addresses.controlAddress(0));
-        Files.write(
-                folder.resolve("gateway.json"),
-                MeshJson.write(new GatewayConfig(
-                        name, REGION, DOMAIN, List.of(), tunnel, "127.0.0.1:443", List.of(publicAddress))));
         // The node forwards unknown names, and must not use the resolver of the machine that runs the test.
         node.sh("mount --bind "
                 + Files.writeString(
@@ -91,40 +97,71 @@ public final class LabZone implements AutoCloseable {
                         "nameserver " + lab.internet().address(1) + "\n") + " /etc/resolv.conf");
         configureMesh();
         api = new LabApi(folder, name, addresses);
-        for (Machine machine : List.of(control, node)) {
+        for (Machine machine : Stream.concat(controls.stream(), Stream.of(node)).toList()) {
             machine.spawn(
                     "socat TCP-LISTEN:" + LabApi.RELAY_PORT + ",bind=127.0.0.1,fork,backlog=64 UNIX:" + folder
                             + "/api.sock",
                     folder.resolve("socat.log"));
         }
-        control.spawn("socat TCP-LISTEN:443,fork PIPE", folder.resolve("socat.log"));
-        startControl();
-        node.spawn(java("node"), folder.resolve("node.log"));
+        for (int i = 0; i < controlMachines; i++) {
+            configureGateway(i, keys);
+            controls.get(i).spawn("socat TCP-LISTEN:443,fork PIPE", folder.resolve("socat.log"));
+            startControl(i);
+        }
+    }
+
+    private static String controlName(int index) {
+        return index == 0 ? "control" : "control" + index;
+    }
+
+    private void configureGateway(int index, GatewayKeys keys) throws IOException {
+        Path home = folder.resolve(controlName(index) + "-region");
+        keys.store(home);
+        Tunnel.Settings tunnel = new Tunnel.Settings(
+                RegionTraffic.INTERFACE_PREFIX,
+                GatewayEndpoint.DEFAULT_PORT,
+                addresses.range(),
+                addresses.controlAddress(index));
+        Files.write(
+                home.resolve("gateway.json"),
+                MeshJson.write(new GatewayConfig(
+                        name,
+                        REGION,
+                        DOMAIN,
+                        List.of(),
+                        tunnel,
+                        "127.0.0.1:443",
+                        List.of(publicAddress),
+                        mesh(controlName(index)).path().toString())));
     }
 
     private void configureMesh() throws IOException {
         FileGrants grants = FileGrants.create(folder.resolve("grants"));
         Endpoint endpoint = new Endpoint(publicAddress, Mesh.DEFAULT_PORT);
-        for (Grant grant : List.of(
-                new Grant(
-                        "1",
-                        "control",
-                        "",
-                        mesh("control").ensureKey(),
-                        addresses.controlAddress(0),
-                        null,
-                        MemberRole.CONTROL,
-                        endpoint,
-                        true),
-                new Grant(
-                        "2",
-                        "node",
-                        "",
-                        mesh("node").ensureKey(),
-                        addresses.nodeAddress(0),
-                        addresses.podRange(0),
-                        MemberRole.NODE,
-                        null))) {
+        List<Grant> members = new ArrayList<>();
+        for (int i = 0; i < controls.size(); i++) {
+            String machine = controlName(i);
+            members.add(new Grant(
+                    machine,
+                    machine,
+                    "",
+                    mesh(machine).ensureKey(),
+                    addresses.controlAddress(i),
+                    null,
+                    MemberRole.CONTROL,
+                    new Endpoint(publicAddresses.get(i), Mesh.DEFAULT_PORT),
+                    true));
+        }
+        members.add(new Grant(
+                "node",
+                "node",
+                "",
+                mesh("node").ensureKey(),
+                addresses.nodeAddress(0),
+                addresses.podRange(0),
+                MemberRole.NODE,
+                null));
+        for (Grant grant : members) {
             mesh(grant.name())
                     .configure(new MeshConfig(
                             grant.name(),
@@ -152,13 +189,19 @@ public final class LabZone implements AutoCloseable {
                         machine);
     }
 
-    public void startControl() throws IOException, InterruptedException {
-        controlProcess = control.spawn(java("control"), folder.resolve("control.log"));
+    public void startControl(int index) throws IOException, InterruptedException {
+        controlProcesses.put(
+                index,
+                controls.get(index).spawn(java(controlName(index)), folder.resolve(controlName(index) + ".log")));
+    }
+
+    public String controlLog(int index) throws IOException {
+        return Files.readString(folder.resolve(controlName(index) + ".log"));
     }
 
     /** Kills the region service and the control machine's mesh process. */
-    public void killControl() throws IOException, InterruptedException {
-        control.sh("kill -9 " + controlProcess);
+    public void killControl(int index) throws IOException, InterruptedException {
+        controls.get(index).sh("kill -9 " + controlProcesses.get(index));
     }
 
     public void disconnectApi() {
@@ -175,6 +218,10 @@ public final class LabZone implements AutoCloseable {
 
     /** Creates a project with the default network policy, and an application {@code web} with one ready pod and a Service. */
     public LabPod project(String project) throws Exception {
+        if (!nodeStarted) {
+            node.spawn(java("node"), folder.resolve("node.log"));
+            nodeStarted = true;
+        }
         await(
                 "the node's network",
                 () -> node.sh("curl -s --noproxy '*' -m 20 " + addresses.nodeAddress(0) + ":10275/readyz || true")
@@ -287,6 +334,24 @@ public final class LabZone implements AutoCloseable {
                 .serverSideApply();
     }
 
+    public void relay(String zone, int megabits) {
+        api.client
+                .configMaps()
+                .inNamespace(SystemNames.NAMESPACE)
+                .withName(RegionNames.PEERS)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}"
+                                .formatted(RegionNames.RELAY_PREFIX + zone, megabits));
+    }
+
+    /** Returns the UIDs of the imported Services. */
+    public List<String> imports() {
+        return api.client.services().inNamespace(SystemNames.NAMESPACE).list().getItems().stream()
+                .map(service -> service.getMetadata().getUid())
+                .toList();
+    }
+
     public void awaitStatus(String namespace, String text) throws Exception {
         await(
                 "the status '" + text + "' in " + namespace,
@@ -313,8 +378,7 @@ public final class LabZone implements AutoCloseable {
         while (!condition.call()) {
             if (System.nanoTime() - start > PATIENCE.toNanos()) {
                 throw new AssertionError("zone " + name + " waited in vain for " + what + "\n"
-                        + Files.readString(folder.resolve("control.log"))
-                        + Files.readString(folder.resolve("node.log")));
+                        + node.sh("tail -n 100 " + folder + "/*.log"));
             }
             LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
         }

@@ -20,6 +20,7 @@ import net.statemesh.directory.ZoneEntry;
 import net.statemesh.gateway.plan.PeerStatus.State;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Ipv4Range;
+import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.membership.SigningKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
@@ -49,6 +50,24 @@ class PlanTest {
 
         assertThat(selection.accepted()).containsExactly(B);
         assertThat(selection.refused().get("aa")).contains(reason);
+    }
+
+    @Test
+    void aPeerIsReachedAtItsRoutableCandidatesAndThroughOtherZonesOnly() {
+        Peer c = peer("c", "10.136.0.0/14");
+        List<Ipv4Range> announced = Stream.of("192.0.2.77", "127.0.0.1", "10.128.0.1", "10.139.255.255")
+                .map(Ipv4Range::of)
+                .toList();
+        Offer offer = offer(SHOP, "10.132.4.2").withPaths(announced, List.of("b"));
+
+        Map<String, PeerPaths> paths =
+                PeerPaths.of(A.range(), List.of(B, c), List.of(), Map.of("b", offer, "c", offer));
+
+        assertThat(paths.get("b").direct())
+                .extracting(Endpoint::host)
+                .containsExactly("192.0.2.77", B.gateway().address().toString());
+        assertThat(paths.get("b").relayed()).isEqualTo(Map.of(Endpoint.parse("10.139.255.255:30132"), "c"));
+        assertThat(paths.get("c").relayed()).isEmpty();
     }
 
     @Test

@@ -22,7 +22,9 @@ public record Probe(Kind kind, int pathId, long sentMicros, int sizeBytes) {
         REQUEST(1),
         /** A request from a member that has traffic. It asks the peer to probe too, which opens the peer's NAT. */
         DEMAND(2),
-        REPLY(3);
+        REPLY(3),
+        /** The sender is the zone's active gateway. {@code sentMicros} holds its election term. */
+        GATEWAY(4);
 
         private final byte code;
 

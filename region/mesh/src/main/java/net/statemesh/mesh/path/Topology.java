@@ -24,14 +24,29 @@ import org.jspecify.annotations.Nullable;
  * The mesh as one member sees it. A machine without a grant has no peers.
  *
  * @param peers the other members by their addresses
+ * @param announcedGateway the candidate that has last announced itself as the active gateway
  */
 public record Topology(
-        MeshConfig config, long version, @Nullable Grant self, Map<Integer, Grant> peers, List<Link> links) {
+        MeshConfig config,
+        long version,
+        @Nullable Grant self,
+        Map<Integer, Grant> peers,
+        List<Link> links,
+        Optional<Grant> announcedGateway) {
     private static final long MIN_PROBE_INTERVAL_MILLIS = 250;
     /** A standby path is probed a quarter as often, and must keep a NAT mapping of 30 seconds open. */
     private static final long MAX_PROBE_INTERVAL_MILLIS = 5_000;
 
     private static final int MAX_EAGER_PEERS = 16;
+
+    public Topology(
+            MeshConfig config, long version, @Nullable Grant self, Map<Integer, Grant> peers, List<Link> links) {
+        this(config, version, self, peers, links, Optional.empty());
+    }
+
+    public Topology withGateway(Optional<Grant> announced) {
+        return new Topology(config, version, self, peers, links, announced);
+    }
 
     /**
      * Grants outside the configured ranges are ignored, so that the zone cannot attract the traffic of an operator's
@@ -102,25 +117,35 @@ public record Topology(
         return Set.copyOf(allowed);
     }
 
-    /** Returns the peer that forwards the packets of other zones. It must be a relay, and is never this machine. */
+    /**
+     * Returns the peer that forwards the packets of other zones. Until one announces itself, which those of earlier
+     * releases never do, it is the first candidate among the relays. A candidate has none.
+     */
     public Optional<Grant> gateway() {
-        return links.stream()
-                .flatMap(link -> upstream(link).stream())
-                .filter(Grant::gateway)
-                .findFirst();
+        return announcedGateway
+                .or(() -> links.stream()
+                        .flatMap(link -> upstream(link).stream())
+                        .filter(Grant::gateway)
+                        .findFirst())
+                .filter(_ -> self != null && !self.gateway());
+    }
+
+    /** A gateway needs direct paths, because relays do not forward the addresses of other zones. */
+    private boolean probesAll() {
+        return isControl() || (self != null && self.gateway());
     }
 
     /** In a large zone, a node probes another node only while they exchange traffic. */
     public boolean probesOnDemand() {
-        return !isControl() && peers.size() > MAX_EAGER_PEERS;
+        return !probesAll() && peers.size() > MAX_EAGER_PEERS;
     }
 
     /**
-     * The interval to and from a control machine is a millisecond per peer, within the limits, which bounds that
+     * The interval to and from a control machine or a gateway is a millisecond per peer, within the limits, which bounds that
      * machine's load.
      */
     public long probeIntervalMillis(Grant peer) {
-        boolean control = isControl() || peer.role() == MemberRole.CONTROL;
+        boolean control = probesAll() || peer.gateway() || peer.role() == MemberRole.CONTROL;
         return Math.clamp(control ? peers.size() : 0, MIN_PROBE_INTERVAL_MILLIS, MAX_PROBE_INTERVAL_MILLIS);
     }
 }

@@ -27,6 +27,14 @@ public final class RegionNames {
      */
     public static final String SHARE_DOMAIN = "share-domain";
 
+    /**
+     * On the zone's {@link #PEERS} ConfigMap, followed by a peer's name: the megabits per second that this zone relays
+     * from that peer to the others with such an annotation.
+     */
+    public static final String RELAY_PREFIX = "relay." + ApiGroup.GROUP + "/";
+
+    public static final int MAX_RELAY_MEGABITS = 100_000;
+
     /** On a {@link #PEERS} ConfigMap: a JSON object with the state of each peer. */
     public static final String PEER_STATUS = ApiGroup.GROUP + "/peer-status";
 
@@ -54,6 +62,12 @@ public final class RegionNames {
     public static final int MAX_FAILOVER_APPLICATIONS = 64;
 
     private RegionNames() {}
+
+    /** Reads the value of a {@link #RELAY_PREFIX} annotation. An invalid one gives 0, which relays nothing. */
+    public static int relayMegabits(String text) {
+        int megabits = text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
+        return megabits <= MAX_RELAY_MEGABITS ? megabits : 0;
+    }
 
     /**
      * Returns a label of an imported object, or an empty string. It ignores objects outside the system namespace,
