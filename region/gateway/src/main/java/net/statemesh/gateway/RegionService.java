@@ -231,7 +231,7 @@ public final class RegionService implements AutoCloseable {
                     .read(
                             config.zone(),
                             config.regionalDomain(),
-                            edge(settings.get().edge()));
+                            edge(settings.get()));
             wanted = Optional.of(peering.reconcile(
                     local,
                     registry.orElse(peering.state().registry()),
@@ -241,8 +241,9 @@ public final class RegionService implements AutoCloseable {
         }
     }
 
-    private Offer.Edge edge(EdgeSettings settings) {
-        List<String> routers = config.publicAddresses().isEmpty() ? settings.addresses() : config.publicAddresses();
+    private Offer.Edge edge(ZoneSettings zone) {
+        EdgeSettings settings = zone.edge();
+        List<String> routers = config.publicAddresses().isEmpty() ? zone.routerAddresses() : config.publicAddresses();
         List<String> nameServers = settings.dnsPort() == 0 ? List.of() : settings.nameServerAddresses();
         return new Offer.Edge(
                 routerServes,

@@ -28,8 +28,6 @@ import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.machine.Ipv4Range;
-import net.statemesh.mesh.membership.Grant;
-import net.statemesh.mesh.state.MeshFolder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -131,10 +129,7 @@ public final class RegionOptions {
     }
 
     private static List<GatewayEndpoint> candidates(ZoneFolder folder, GatewayEndpoint own) {
-        List<Grant> members = new MeshFolder(folder.root().resolve(MeshService.NAME))
-                .membership()
-                .grants();
-        List<Ipv4Range> addresses = ElectionLoop.publicAddresses(ElectionLoop.candidates(members).stream());
+        List<Ipv4Range> addresses = ElectionLoop.addressesIn(folder.root().resolve(MeshService.NAME));
         return Stream.concat(addresses.stream().map(own::at), Stream.of(own))
                 .distinct()
                 .toList();

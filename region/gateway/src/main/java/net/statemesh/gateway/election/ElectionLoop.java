@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ElectionLoop implements AutoCloseable {
     }
 
     /** Edge machines are preferred, because they keep the traffic away from etcd. */
-    public static List<Grant> candidates(List<Grant> members) {
+    private static List<Grant> candidates(List<Grant> members) {
         return members.stream()
                 .filter(Grant::gateway)
                 .sorted(Comparator.comparing((Grant grant) -> grant.role() == MemberRole.CONTROL)
@@ -70,8 +71,12 @@ public final class ElectionLoop implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the IPv4 addresses at which other zones reach these candidates. */
-    public static List<Ipv4Range> publicAddresses(Stream<Grant> candidates) {
+    /** Returns the public addresses of the candidates that the mesh in this folder knows. */
+    public static List<Ipv4Range> addressesIn(Path mesh) {
+        return publicAddresses(candidates(new MeshFolder(mesh).membership().grants()).stream());
+    }
+
+    private static List<Ipv4Range> publicAddresses(Stream<Grant> candidates) {
         return candidates
                 .flatMap(grant -> Stream.ofNullable(grant.endpoint()))
                 .flatMap(endpoint -> Ipv4Range.parse(endpoint.host()).stream())
