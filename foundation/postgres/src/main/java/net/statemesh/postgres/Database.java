@@ -29,6 +29,10 @@ public final class Database implements AutoCloseable {
     private final HikariDataSource pool = new HikariDataSource();
 
     public Database(DatabaseUrl url) {
+        this(url, RESPONSE_TIMEOUT);
+    }
+
+    public Database(DatabaseUrl url, Duration responseTimeout) {
         POOL_LOG.setLevel(Level.WARNING);
         pool.setJdbcUrl(url.jdbc());
         pool.setUsername(url.user());
@@ -40,7 +44,7 @@ public final class Database implements AutoCloseable {
         pool.setInitializationFailTimeout(-1);
         pool.setAutoCommit(false);
         pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-        pool.addDataSourceProperty("socketTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()));
+        pool.addDataSourceProperty("socketTimeout", Long.toString(responseTimeout.toSeconds()));
     }
 
     /**

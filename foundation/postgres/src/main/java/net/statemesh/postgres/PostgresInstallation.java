@@ -35,8 +35,7 @@ public final class PostgresInstallation {
                             "PostgreSQL " + OLDEST + " or later is not installed.",
                             "apt-get install postgresql"));
         }
-        int major =
-                Integer.parseInt(Files.readString(data.resolve("PG_VERSION")).strip());
+        int major = majorOf(data);
         Path folder = ROOT.resolve(major + "/bin");
         if (!hasServer(folder)) {
             throw new StateMeshException(
@@ -48,6 +47,22 @@ public final class PostgresInstallation {
                             "or move that folder away, and the installed version starts from the last backup"));
         }
         return folder;
+    }
+
+    /** Returns the executables for a replica, which must have the major version of its primary. */
+    static Path ofMajor(int major) {
+        Path folder = ROOT.resolve(major + "/bin");
+        if (!hasServer(folder)) {
+            throw new StateMeshException(
+                    PostgresErrors.NOT_INSTALLED,
+                    "The replicated database needs PostgreSQL " + major + ", which is not installed.",
+                    "apt-get install postgresql-" + major);
+        }
+        return folder;
+    }
+
+    static int majorOf(Path data) throws IOException {
+        return Integer.parseInt(Files.readString(data.resolve("PG_VERSION")).strip());
     }
 
     private static boolean hasServer(Path folder) {

@@ -35,12 +35,13 @@ public record PostgresServer(Path home, int port, String database) {
             + " && cd / && exec setpriv --reuid=" + USER + " --regid=" + USER + " --clear-groups --no-new-privs \"$@\"";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int PASSWORD_BYTES = 24;
-    private static final List<String> SETTINGS = List.of(
+    static final int MAX_CONNECTIONS = 30;
+    static final List<String> SETTINGS = List.of(
             "--listen_addresses=127.0.0.1",
             "--unix_socket_directories=",
             "--fsync=on",
             "--synchronous_commit=on",
-            "--max_connections=30",
+            "--max_connections=" + MAX_CONNECTIONS,
             "--shared_buffers=32MB",
             "--dynamic_shared_memory_type=mmap",
             "--max_parallel_workers_per_gather=0",
@@ -56,15 +57,8 @@ public record PostgresServer(Path home, int port, String database) {
         if (Files.exists(data())) {
             return;
         }
-        Files.createDirectories(files(), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
-        if (isRoot()) {
-            Files.setOwner(
-                    files(),
-                    home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
-        }
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        String password = HexFormat.of().formatHex(random);
+        createFolders();
+        String password = newPassword();
         AtomicFile.write(passwordFile(), password.getBytes(UTF_8), AtomicFile.OWNER_ONLY);
         String draft = visible("draft");
         run("", "rm", "-rf", draft);
@@ -79,20 +73,47 @@ public record PostgresServer(Path home, int port, String database) {
                 "--locale=C",
                 "--data-checksums",
                 "--no-sync");
-        run(
-                "create role %1$s login password '%2$s'\nalter database postgres rename to %1$s\nalter database %1$s owner to %1$s\n"
-                        .formatted(database, password),
-                program("postgres"),
-                "--single",
-                "-D",
+        runAlone(
                 draft,
-                "--exit_on_error=on",
-                "--log_min_error_statement=panic",
-                "template1");
+                "create role %1$s login password '%2$s'\nalter database postgres rename to %1$s\nalter database %1$s owner to %1$s\n"
+                        .formatted(database, password));
         run("host %1$s %1$s 127.0.0.1/32 scram-sha-256\n".formatted(database), "tee", draft + "/pg_hba.conf");
         run("", program("initdb"), "-D", draft, "--sync-only");
         Files.move(files().resolve("draft"), data());
         AtomicFile.sync(files());
+    }
+
+    void createFolders() throws IOException {
+        Files.createDirectories(files(), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
+        if (isRoot()) {
+            Files.setOwner(
+                    files(),
+                    home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
+        }
+    }
+
+    public static String newPassword() {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    /** Runs one statement per line as the superuser, while the server is stopped. */
+    void runAlone(String visibleData, String statements) throws IOException {
+        run(
+                statements,
+                program("postgres"),
+                "--single",
+                "-D",
+                visibleData,
+                "--max_connections=" + MAX_CONNECTIONS,
+                "--exit_on_error=on",
+                "--log_min_error_statement=panic",
+                "template1");
+    }
+
+    public int majorVersion() throws IOException {
+        return PostgresInstallation.majorOf(data());
     }
 
     /** Returns the command that becomes the server. */
@@ -132,7 +153,7 @@ public record PostgresServer(Path home, int port, String database) {
         return files().resolve("data");
     }
 
-    private Path files() {
+    Path files() {
         return home.resolve("server");
     }
 
@@ -141,11 +162,11 @@ public record PostgresServer(Path home, int port, String database) {
     }
 
     /** Returns the path under which the server sees one of its files. */
-    private String visible(String name) throws IOException {
+    String visible(String name) throws IOException {
         return (isRoot() ? MOUNT_POINT : files()).resolve(name).toString();
     }
 
-    private List<String> unprivileged(List<String> command) throws IOException {
+    List<String> unprivileged(List<String> command) throws IOException {
         return isRoot()
                 ? Stream.concat(
                                 Stream.of(
@@ -165,7 +186,7 @@ public record PostgresServer(Path home, int port, String database) {
         return FileOwner.isRoots(Path.of("/proc/self").toRealPath());
     }
 
-    private void run(String input, String... command) throws IOException {
+    void run(String input, String... command) throws IOException {
         ProcessBuilder process = new ProcessBuilder(unprivileged(List.of(command))).redirectErrorStream(true);
         process.environment().keySet().retainAll(Set.of("PATH"));
         try {

@@ -34,7 +34,26 @@ public final class BillingObjects {
 
     /** Can be repeated, and keeps an existing price list. */
     public static void install(KubernetesClient administrator, String url, Duration period) {
-        Stream.of(MeteringObjects.all(), permissions(), List.of(address(url)))
+        prepare(administrator, period);
+        publish(administrator, url, List.of(url));
+    }
+
+    /** Directs clients to a URL. It writes only if something has changed. */
+    public static void publish(KubernetesClient administrator, String url, List<String> candidates) {
+        ConfigMap wanted = address(url)
+                .edit()
+                .addToData(BillingNames.CANDIDATES_KEY, String.join(",", candidates))
+                .build();
+        ConfigMap present = administrator.resource(wanted).get();
+        if (present == null
+                || !present.getData().entrySet().containsAll(wanted.getData().entrySet())) {
+            administrator.resource(wanted).fieldManager(NAME).forceConflicts().serverSideApply();
+        }
+    }
+
+    /** Installs everything but the URL. */
+    public static void prepare(KubernetesClient administrator, Duration period) {
+        Stream.of(MeteringObjects.all(), permissions())
                 .<HasMetadata>flatMap(List::stream)
                 .forEach(object -> administrator
                         .resource(object)

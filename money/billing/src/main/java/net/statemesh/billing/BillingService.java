@@ -23,6 +23,7 @@ import net.statemesh.billing.funds.FundsController;
 import net.statemesh.billing.funds.Webhooks;
 import net.statemesh.billing.funds.ZoneView;
 import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.billing.ledger.LedgerLease;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.billing.period.StoredEvidence;
 import net.statemesh.daemon.Daemon;
@@ -43,13 +44,21 @@ public final class BillingService implements AutoCloseable, MeterBinder {
 
     /** Needs the database and the API server, but not the chain. */
     public BillingService(BillingConfig config, KubernetesClient client, InstantSource clock) throws IOException {
+        this(config, client, clock, Optional.empty());
+    }
+
+    /** @param lease present if other processes can take over the ledger */
+    public BillingService(
+            BillingConfig config, KubernetesClient client, InstantSource clock, Optional<LedgerLease> lease)
+            throws IOException {
         Escrow escrow = config.escrow();
         ZoneWallet wallet = new ZoneWallet(escrow.zoneKey().address().toString(), config.sponsorsProjects());
-        ledger = Ledger.open(
+        Ledger opened = Ledger.open(
                 parts.keep(new Database(config.database())),
                 escrow.zone(),
                 config.home().resolve(BillingConfig.DUMP),
                 clock.instant());
+        ledger = lease.map(opened::heldBy).orElse(opened);
         setsUpChain = escrow.configured().isEmpty() && ledger.position().followedBlock() == 0;
         ZoneView zone = parts.keep(new ZoneView(client));
         Collector collector = parts.keep(Collector.start(client, new StoredEvidence(ledger)));

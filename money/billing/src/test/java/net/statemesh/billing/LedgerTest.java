@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.billing.escrow.EscrowLedger;
 import net.statemesh.billing.escrow.LeavesFolder;
@@ -24,16 +26,23 @@ import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Credits;
 import net.statemesh.billing.ledger.FundingState;
 import net.statemesh.billing.ledger.Ledger;
+import net.statemesh.billing.ledger.LedgerLease;
 import net.statemesh.billing.ledger.Postings;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.billing.period.PeriodClose;
 import net.statemesh.billing.period.StoredEvidence;
 import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
 import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Observation;
 import net.statemesh.payments.contract.PaymentEvent;
+import net.statemesh.payments.contract.Token;
+import net.statemesh.payments.evm.Call;
+import net.statemesh.payments.evm.Chain;
+import net.statemesh.payments.evm.MemoryChain;
+import net.statemesh.payments.evm.Transactor;
 import net.statemesh.payments.settle.WalletTotals;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.DatabaseUrl;
@@ -81,6 +90,35 @@ class LedgerTest {
             new Projects(sql).link("uid", CUSTOMER.toString());
         });
         escrow.apply(List.of(new PaymentEvent.Deposited("first", CUSTOMER, 5000)), 1);
+    }
+
+    @Test
+    void deposedHolderNeitherWritesNorSendsTransactions() {
+        LedgerLease.offer(store.database);
+        Ledger first = ledger.heldBy(
+                LedgerLease.acquire(store.database, "a", Duration.ofHours(1)).orElseThrow());
+        Chain chain = new Chain(new MemoryChain(7, START));
+        Transactor settler = Transactor.exclusive(first.fence(chain), TestLedger.SETTLER);
+        Call creation = Token.creation("Test", "TEST", CUSTOMER, 1);
+        settler.deploy(creation, Word.ZERO);
+        long head = chain.block().number();
+        assertThat(LedgerLease.acquire(store.database, "b", Duration.ofHours(1)))
+                .isEmpty();
+
+        // The takeover comes while the first holder has the ledger locked.
+        assertThatThrownBy(() -> first.write(sql -> {
+                    sql.update("update ledger set arrivals = 1");
+                    ledger.heldBy(LedgerLease.acquire(store.database, "b", Duration.ZERO)
+                                    .orElseThrow())
+                            .write(next -> next.update("update ledger set arrivals = arrivals + 2"));
+                }))
+                .isInstanceOf(StateMeshException.class);
+
+        assertThatThrownBy(() -> first.write(sql -> sql.update("update ledger set arrivals = 4")))
+                .hasMessageContaining("taken over");
+        assertThatThrownBy(() -> settler.deploy(creation, Word.of(1))).hasMessageContaining("taken over");
+        assertThat(ledger.position().arrivals()).isEqualTo(2);
+        assertThat(chain.block().number()).isEqualTo(head);
     }
 
     @Test

@@ -71,7 +71,8 @@ public record OperatorMachine(Path settings, Path towerFolder) {
                         .or(() -> saved(Optional.of(zone)).map(EarningsRecord::payee))
                         .orElse(operator);
                 String authority = Objects.requireNonNull(api.who().authorityPem());
-                EarningsRecord record = new EarningsRecord(zone, node, operator, payee, billing.url(), authority);
+                EarningsRecord record =
+                        new EarningsRecord(zone, node, operator, payee, billing.url(), authority, billing.candidates());
                 Json.write(records().resolve(zone + ".json"), record);
                 return Optional.of(record);
             }
@@ -109,7 +110,7 @@ public record OperatorMachine(Path settings, Path towerFolder) {
                             ? file.equals(records().resolve(wanted))
                             : file.toString().endsWith(".json"))
                     .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
-                    .map(file -> Json.read(file, EarningsRecord.class));
+                    .map(EarningsRecord::read);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

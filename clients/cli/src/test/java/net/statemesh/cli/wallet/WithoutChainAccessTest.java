@@ -4,6 +4,7 @@ package net.statemesh.cli.wallet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -130,7 +131,9 @@ class WithoutChainAccessTest {
     @Test
     void joinedMachineAsksItsZoneForBillingAndOtherwiseUsesItsRecord() throws IOException {
         Json.write(home.resolve("etc/node.json"), Map.of("zone", "dev"));
-        Json.write(home.resolve("etc/earnings/dev.json"), record("https://127.0.0.1:1"));
+        Json.write(
+                home.resolve("etc/earnings/dev.json"),
+                ((ObjectNode) Json.tree(record("https://127.0.0.1:1"))).without("candidates"));
         try (BillingApi billing = machine().billing()) {
             assertThat(billing.url()).isEqualTo("https://127.0.0.1:1");
         }
@@ -138,6 +141,22 @@ class WithoutChainAccessTest {
         writeCredentials(home.resolve("etc/node"));
 
         try (BillingApi billing = machine().billing()) {
+            assertThat(billing.url()).isEqualTo(url);
+        }
+    }
+
+    @Test
+    void savedRecordFindsBillingAfterAFailover() {
+        String lost = "https://127.0.0.1:" + FreePorts.one();
+        Json.write(home.resolve("etc/node.json"), Map.of("zone", "dev"));
+        Json.write(
+                home.resolve("etc/earnings/dev.json"),
+                new EarningsRecord(
+                        "dev", "box", OPERATOR.address(), OPERATOR.address(), lost, authority, List.of(lost, url)));
+
+        try (BillingApi billing = machine().billing()) {
+            assertThat(billing.get("/payments/pot"))
+                    .hasToString(Json.tree(payments.pot()).toString());
             assertThat(billing.url()).isEqualTo(url);
         }
     }

@@ -3,7 +3,9 @@ package net.statemesh.cli.billing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.client.ChainClientErrors;
 import net.statemesh.machine.BoundedHttpClient;
 import net.statemesh.machine.Json;
+import net.statemesh.machine.TcpProbe;
 import net.statemesh.payments.evm.Chain;
 
 /**
@@ -34,13 +37,24 @@ import net.statemesh.payments.evm.Chain;
 public final class BillingApi implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_CANDIDATES = 8;
     private static final int MAX_RESPONSE_BYTES = 128 << 20;
 
-    private final String url;
+    private volatile String url;
+    private final List<String> candidates;
     private final Kubeconfig who;
     private final BoundedHttpClient http;
 
     public BillingApi(String url, Kubeconfig who) {
+        this(url, List.of(), who);
+    }
+
+    /** @param candidates the URLs to which the service can fail over */
+    public BillingApi(String url, List<String> candidates, Kubeconfig who) {
+        this.candidates = candidates.stream()
+                .filter(each -> each.matches("https://[0-9.]+:\\d+"))
+                .limit(MAX_CANDIDATES)
+                .toList();
         this.url = url;
         this.who = who;
         this.http = new BoundedHttpClient(
@@ -51,9 +65,9 @@ public final class BillingApi implements AutoCloseable {
     public static Optional<BillingApi> find(ApiClient api) {
         try {
             return api.findPath("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + BillingNames.CONFIG_MAP)
-                    .map(found -> found.path("data").path(BillingNames.URL_KEY).asText())
-                    .filter(url -> url.startsWith("https://"))
-                    .map(url -> new BillingApi(reachable(url, api.who().server()), api.who()));
+                    .map(found -> found.path("data"))
+                    .filter(data -> data.path(BillingNames.URL_KEY).asText().startsWith("https://"))
+                    .map(data -> reachable(data, api.who()));
         } catch (StateMeshException e) {
             // The permission to read the ConfigMap is installed with it.
             if (e.code().equals(ClientErrors.FORBIDDEN)) {
@@ -64,10 +78,13 @@ public final class BillingApi implements AutoCloseable {
     }
 
     /** A user who reaches the API server through the console reaches the billing service in the same way. */
-    private static String reachable(String url, URI server) {
-        return server.getPath().equals(ConsoleNames.KUBERNETES_PATH)
-                ? server.resolve(ConsoleNames.BILLING_PATH).toString()
-                : url;
+    private static BillingApi reachable(JsonNode data, Kubeconfig who) {
+        return who.server().getPath().equals(ConsoleNames.KUBERNETES_PATH)
+                ? new BillingApi(who.server().resolve(ConsoleNames.BILLING_PATH).toString(), who)
+                : new BillingApi(
+                        data.path(BillingNames.URL_KEY).asText(),
+                        List.of(data.path(BillingNames.CANDIDATES_KEY).asText().split(",", -1)),
+                        who);
     }
 
     public static BillingApi require(ApiClient api) {
@@ -85,14 +102,16 @@ public final class BillingApi implements AutoCloseable {
 
     /** For optional information, which must not delay a command. */
     public JsonNode get(String path, Duration timeout) {
-        return send(request(path).timeout(timeout).GET());
+        return send(path, request().timeout(timeout).GET());
     }
 
     public JsonNode post(String path, JsonNode body) {
-        return send(request(path)
-                .timeout(RESPONSE_TIMEOUT)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+        return send(
+                path,
+                request()
+                        .timeout(RESPONSE_TIMEOUT)
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
     }
 
     /**
@@ -115,6 +134,10 @@ public final class BillingApi implements AutoCloseable {
         return url;
     }
 
+    public List<String> candidates() {
+        return candidates;
+    }
+
     private JsonNode exchange(String path, Map<String, Object> request) {
         try {
             return post(path, Json.tree(request));
@@ -126,15 +149,38 @@ public final class BillingApi implements AutoCloseable {
         }
     }
 
-    private HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
+    private HttpRequest.Builder request() {
+        HttpRequest.Builder request = HttpRequest.newBuilder();
         return who.token() == null ? request : request.header("Authorization", "Bearer " + who.token());
     }
 
-    private JsonNode send(HttpRequest.Builder request) {
+    /** Only a request that was never sent is repeated on another machine. */
+    private HttpResponse<byte[]> deliver(String path, HttpRequest.Builder request)
+            throws IOException, InterruptedException {
+        String first = url;
         try {
-            HttpResponse<byte[]> response =
-                    http.streaming().send(request.build(), BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
+            return deliverTo(first + path, request);
+        } catch (ConnectException | HttpConnectTimeoutException e) {
+            url = candidates.stream()
+                    .filter(other -> !other.equals(first))
+                    .map(URI::create)
+                    .filter(other -> TcpProbe.accepts(other.getHost(), other.getPort()))
+                    .findFirst()
+                    .orElseThrow(() -> e)
+                    .toString();
+            return deliverTo(url + path, request);
+        }
+    }
+
+    private HttpResponse<byte[]> deliverTo(String target, HttpRequest.Builder request)
+            throws IOException, InterruptedException {
+        return http.streaming()
+                .send(request.uri(URI.create(target)).build(), BoundedHttpClient.inMemory(MAX_RESPONSE_BYTES));
+    }
+
+    private JsonNode send(String path, HttpRequest.Builder request) {
+        try {
+            HttpResponse<byte[]> response = deliver(path, request);
             JsonNode body = Json.standard().readTree(response.body());
             if (response.statusCode() >= 400) {
                 throw refusal(response.statusCode(), body);

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
 import net.statemesh.contracts.SystemContracts;
@@ -30,11 +31,11 @@ public record Escrow(String rpcUrl, String zone, Optional<Pot> configured, Signi
 
     private static final long ZONE_HOURLY_LIMIT_MICROS = 1_000_000L * 1_000_000;
 
-    PaymentsContract open() {
-        return new PaymentsContract(Chain.at(rpcUrl), configured.orElseGet(() -> {
-            Pot pot = DevPayments.installCurrent(
-                    Transactor.shared(Chain.at(rpcUrl), zoneKey), zone, settlerKey.address());
-            limitZoneWallet(new PaymentsContract(Chain.at(rpcUrl), pot));
+    PaymentsContract open(Ledger ledger) {
+        Chain chain = ledger.fence(Chain.at(rpcUrl));
+        return new PaymentsContract(chain, configured.orElseGet(() -> {
+            Pot pot = DevPayments.installCurrent(Transactor.shared(chain, zoneKey), zone, settlerKey.address());
+            limitZoneWallet(new PaymentsContract(chain, pot));
             DevPayments.depositUpTo(rpcUrl, zoneKey, pot, DEVELOPMENT_DEPOSIT_MICROS);
             return pot;
         }));

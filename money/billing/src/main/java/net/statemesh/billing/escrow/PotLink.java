@@ -21,17 +21,14 @@ import net.statemesh.payments.settle.Settlement;
 record PotLink(PaymentsContract current, Optional<PaymentsContract> former, Settlement settlement) {
     /** Ties the ledger to the zone's pot, migrates it if the pot's owner has opened a successor, and starts the settlement. */
     static PotLink connect(Ledger ledger, EscrowLedger shared, Escrow escrow, InstantSource clock) {
-        PaymentsContract first = firstPot(ledger, escrow.open());
+        PaymentsContract first = firstPot(ledger, escrow.open(ledger));
         shared.bind(nameOf(first), first.pot().version(), escrow.configured().isEmpty());
         Optional<PaymentsContract> successor = ledger.read(sql -> new FormerTotals(sql).apply())
                 ? Optional.of(successorOf(first))
                 : openedSuccessor(first, escrow);
         PaymentsContract current = successor.orElse(first);
         if (current.pool().isEmpty()) {
-            return new PotLink(
-                    first,
-                    Optional.empty(),
-                    Settlement.start(escrow.rpcUrl(), first.pot(), escrow.settlerKey(), shared));
+            return new PotLink(first, Optional.empty(), Settlement.start(first, escrow.settlerKey(), shared));
         }
         escrow.limitZoneWallet(current);
         String name = nameOf(current);

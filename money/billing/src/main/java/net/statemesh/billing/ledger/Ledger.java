@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.payments.evm.Chain;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.Schema;
 import net.statemesh.postgres.Sql;
@@ -44,6 +46,7 @@ public final class Ledger {
                     "move"));
 
     private final Database database;
+    private final Optional<LedgerLease> lease;
 
     /**
      * How far the ledger has come. Times are seconds since the epoch.
@@ -68,7 +71,8 @@ public final class Ledger {
         }
     }
 
-    private Ledger(Database database) {
+    private Ledger(Database database, Optional<LedgerLease> lease) {
+        this.lease = lease;
         this.database = database;
     }
 
@@ -91,7 +95,24 @@ public final class Ledger {
                     "The database holds the ledger of the zone " + owner + ", not of " + zone + ".",
                     "give each zone a database of its own");
         }
-        return new Ledger(database);
+        return new Ledger(database, Optional.empty());
+    }
+
+    /** Returns a view whose writes fail once the lease has another holder. */
+    public Ledger heldBy(LedgerLease held) {
+        return new Ledger(database, Optional.of(held));
+    }
+
+    /** Returns a view of the chain that renews the lease before each transaction, so that a deposed settler sends none. */
+    public Chain fence(Chain chain) {
+        return new Chain(
+                (method, params) -> {
+                    if (method.equals("eth_sendRawTransaction")) {
+                        lease.ifPresent(LedgerLease::renew);
+                    }
+                    return chain.rpc().exchange(method, params);
+                },
+                chain.tag());
     }
 
     public <T> T read(Function<Sql, T> work) {
@@ -110,8 +131,9 @@ public final class Ledger {
         return read(Position::in);
     }
 
-    private static Sql locked(Sql sql) {
+    private Sql locked(Sql sql) {
         sql.update("select from ledger for update");
+        lease.ifPresent(held -> held.requireHeld(sql));
         return sql;
     }
 

@@ -37,7 +37,8 @@ public record StoredEvidence(Ledger ledger) implements EvidenceStore {
 
     @Override
     public long lastSequence(String source) {
-        return ledger.read(sql -> sql.number("select max(sequence) from evidence where source = ?", source));
+        // A node deletes its records up to this number. Only a write waits until what it has read is replicated.
+        return ledger.change(sql -> sql.number("select max(sequence) from evidence where source = ?", source));
     }
 
     public static List<Evidence> of(Sql sql, BillingPeriod period) {

@@ -66,7 +66,11 @@ public final class Settlement implements AutoCloseable {
 
     /** Settles a first-version pot. It returns at once, even if the chain is unreachable. No other process may use the settler's key. */
     public static Settlement start(String rpcUrl, Pot pot, SigningKey settler, SettlementLedger ledger) {
-        return new Settlement(new PaymentsContract(Chain.at(rpcUrl), pot), settler, ledger).started();
+        return start(new PaymentsContract(Chain.at(rpcUrl), pot), settler, ledger);
+    }
+
+    public static Settlement start(PaymentsContract payments, SigningKey settler, SettlementLedger ledger) {
+        return new Settlement(payments, settler, ledger).started();
     }
 
     /** Does the same for a second-version pot. */

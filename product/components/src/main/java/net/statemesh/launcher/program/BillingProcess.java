@@ -2,6 +2,7 @@
 package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -9,15 +10,20 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import net.statemesh.api.price.PriceListReader;
 import net.statemesh.billing.BillingConfig;
 import net.statemesh.billing.BillingObjects;
 import net.statemesh.billing.BillingService;
 import net.statemesh.billing.escrow.Escrow;
+import net.statemesh.billing.ledger.LedgerLease;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.StatusPages;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.billing.LedgerDatabase;
+import net.statemesh.launcher.billing.LedgerRecord;
+import net.statemesh.launcher.control.ControlLedger;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.JsonFile;
@@ -49,7 +55,7 @@ record BillingProcess(
         int databasePort,
         boolean isLocal,
         String settingsDigest) {
-    static final String NAME = "billing";
+    static final String NAME = ControlLedger.BILLING;
     static final int PORT = 10_290;
 
     static void run(RoleOptions options) throws IOException, InterruptedException {
@@ -65,33 +71,69 @@ record BillingProcess(
     private void serve() throws IOException, InterruptedException {
         ZoneFolder files = new ZoneFolder(Path.of(folder));
         LedgerDatabase database = new LedgerDatabase(files, databasePort);
-        BillingStartup.retry(() -> install(files));
+        if (LedgerRecord.in(files).isReplicated()
+                || (ControlMachine.isIn(files) && database.server().isEmpty())) {
+            serveWhenElected(files, database);
+            return;
+        }
+        install(files, administrator -> BillingObjects.install(administrator, url(address), period()));
         DatabaseUrl url = database.url();
         BillingStartup.retry(() -> Database.requireUsable(url));
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
                 BillingService service = new BillingService(config(files, database), client, Clock.systemUTC());
-                Parts _ = RolePages.serve(
-                        RolePages.onLoopback(statusPort(database)),
-                        Map.of(
-                                "/readyz",
-                                () -> StatusPages.Page.verdict(
-                                        service.missing().isEmpty(),
-                                        service.missing().orElse("ready"))),
-                        service)) {
+                Parts _ = pages(database, service::missing, service)) {
             life.untilSignalled();
         }
     }
 
-    /** Each attempt reads the administrator's certificate again, because a machine renews an expired one while it boots. */
-    private void install(ZoneFolder files) {
-        try (KubernetesClient administrator = RoleClient.of(apiServer, files.pki(), ZoneIdentity.ADMIN.name())) {
-            BillingObjects.install(
-                    administrator,
-                    "https://" + address + ":" + PORT,
-                    isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1));
-            PriceListReader.announce(administrator);
+    /** A deposed process exits, so that none of its threads survives. It is then restarted as a standby. */
+    private void serveWhenElected(ZoneFolder files, LedgerDatabase database) throws IOException, InterruptedException {
+        install(files, administrator -> BillingObjects.prepare(administrator, period()));
+        BillingConfig config = config(files, database);
+        try (RoleLife life = new RoleLife();
+                KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
+                BillingElection election = new BillingElection(config, files, address)) {
+            Optional<LedgerLease> lease;
+            try (Parts _ = pages(database, election::missing, election)) {
+                lease = election.await(life);
+            }
+            if (lease.isPresent()) {
+                try (BillingService service = new BillingService(config, client, Clock.systemUTC(), lease);
+                        Parts _ = pages(database, service::missing, service, election)) {
+                    election.hold(life);
+                }
+            }
         }
+    }
+
+    static String url(String address) {
+        return "https://" + address + ":" + PORT;
+    }
+
+    private Duration period() {
+        return isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1);
+    }
+
+    private static Parts pages(LedgerDatabase database, Supplier<Optional<String>> missing, MeterBinder... meters)
+            throws IOException {
+        return RolePages.serve(
+                RolePages.onLoopback(statusPort(database)),
+                Map.of("/readyz", () -> {
+                    Optional<String> problem = missing.get();
+                    return StatusPages.Page.verdict(problem.isEmpty(), problem.orElse("ready"));
+                }),
+                meters);
+    }
+
+    /** Each attempt reads the administrator's certificate again, because a machine renews an expired one while it boots. */
+    private void install(ZoneFolder files, Consumer<KubernetesClient> objects) {
+        BillingStartup.retry(() -> {
+            try (KubernetesClient administrator = RoleClient.of(apiServer, files.pki(), ZoneIdentity.ADMIN.name())) {
+                objects.accept(administrator);
+                PriceListReader.announce(administrator);
+            }
+        });
     }
 
     private BillingConfig config(ZoneFolder files, LedgerDatabase database) throws IOException {

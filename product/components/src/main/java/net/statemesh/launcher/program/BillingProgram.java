@@ -11,18 +11,21 @@ import net.statemesh.cluster.Sha256;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.identity.Subject;
 import net.statemesh.launcher.billing.LedgerDatabase;
+import net.statemesh.launcher.billing.LedgerRecord;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.metering.zone.MeteringObjects;
 
-/** The billing service. Only one machine of a billed zone runs it. */
+/** The billing service. It is active on one control machine, and on standby on the others. */
 final class BillingProgram implements Program {
     private static final String NAME = BillingProcess.NAME;
 
@@ -58,12 +61,22 @@ final class BillingProgram implements Program {
                 yield List.of(definition(
                         control,
                         zone.name(),
-                        zone.chainUrls().getFirst(),
+                        chainUrl(machine),
                         machine.address(),
                         zone.domain().endsWith(".localhost")));
             }
             case Placement.OnControlMachine _ -> List.of();
         };
+    }
+
+    /** A machine that has a node of the zone's own chain uses it, because the validator can change. */
+    private static String chainUrl(ControlMachine machine) {
+        return new OwnChain(machine.folder()).exists()
+                        && OwnChain.validator(
+                                        machine.settings(), machine.record().members())
+                                .isPresent()
+                ? machine.record().self().chainUrl()
+                : machine.settings().chainUrls().getFirst();
     }
 
     static LedgerDatabase database(Placement.Control place) {
@@ -107,8 +120,11 @@ final class BillingProgram implements Program {
         Path file = home.resolve("process.json");
         return ProcessDefinition.ofConfig(NAME, "StateMesh zone: billing", NAME, file, () -> {
                     Files.setPosixFilePermissions(home, AtomicFile.PROGRAM);
+                    LedgerRecord shared = LedgerRecord.in(folder);
                     String digest = Sha256.of(Sha256.of(BillingRecord.file(folder))
-                            + database.url().password());
+                            + database.url().password()
+                            + shared.digest()
+                            + shared.address());
                     JsonFile.write(
                             file,
                             new BillingProcess(

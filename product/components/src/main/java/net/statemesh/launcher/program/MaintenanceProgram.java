@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,8 +13,10 @@ import java.util.logging.Logger;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.control.CertificateRenewal;
+import net.statemesh.launcher.control.ControlLedger;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -23,12 +26,13 @@ import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.LogRotation;
 
-/** Renews the certificates of a control machine, and rotates its router's access log. */
+/** Renews the certificates of a control machine, follows the zone's billing settings, and rotates its router's access log. */
 final class MaintenanceProgram implements Program {
     private static final String NAME = "zone-maintenance";
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(20);
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ROTATION_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration BILLING_INTERVAL = Duration.ofSeconds(5);
     private static final Logger LOG = Logger.getLogger(MaintenanceProgram.class.getName());
 
     @Override
@@ -62,6 +66,11 @@ final class MaintenanceProgram implements Program {
                         "certificate-renewal",
                         Set.of(IOException.class, StateMeshException.class),
                         () -> renew(folder));
+                AdministratorClient administrator = new AdministratorClient(folder);
+                Daemon _ = Daemon.start(
+                        "ledger",
+                        Set.of(IOException.class, StateMeshException.class, KubernetesClientException.class),
+                        () -> followBilling(folder, administrator));
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     LogRotation.rotate(folder.ingress());
                     return ROTATION_INTERVAL;
@@ -70,9 +79,29 @@ final class MaintenanceProgram implements Program {
         }
     }
 
+    private static Duration followBilling(ZoneFolder folder, AdministratorClient administrator) throws IOException {
+        ControlMachine machine = ControlMachine.read(folder);
+        try {
+            if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED
+                    && new ControlLedger(plane(), machine).isDue(administrator.get())) {
+                try (Closeable _ = ControlLock.take(folder)) {
+                    new ControlLedger(plane(), ControlMachine.read(folder)).follow(administrator.get());
+                    LOG.info("event=billing-reconfigured");
+                }
+            }
+            return BILLING_INTERVAL;
+        } catch (KubernetesClientException e) {
+            administrator.close();
+            throw e;
+        }
+    }
+
+    private static ControlPlane plane() {
+        return Programs.controlPlane(new ControlProgress(LOG::info, LOG::info, RESTART_TIMEOUT));
+    }
+
     private static Duration renew(ZoneFolder folder) throws IOException {
-        CertificateRenewal renewal = new CertificateRenewal(
-                Programs.controlPlane(new ControlProgress(LOG::info, LOG::info, RESTART_TIMEOUT)));
+        CertificateRenewal renewal = new CertificateRenewal(plane());
         ControlMachine machine = ControlMachine.read(folder);
         if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED && renewal.isDue(machine)) {
             try (Closeable _ = ControlLock.take(folder)) {

@@ -29,6 +29,9 @@ record ControlBilling(BillingChoice choice, MachineSetup setup) {
                     planned.get(),
                     setup.mayInstall(),
                     line -> setup.plane().progress().doing("packages", line));
+            if (ControlMachine.isIn(folder) && planned.get().database().isEmpty()) {
+                setup.prepareLedgerReplication();
+            }
         }
     }
 

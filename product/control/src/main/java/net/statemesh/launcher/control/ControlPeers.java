@@ -15,6 +15,7 @@ import net.statemesh.cluster.etcd.EtcdClient;
 import net.statemesh.cluster.etcd.EtcdMember;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.launcher.billing.LedgerStore;
 import net.statemesh.machine.TcpProbe;
 
 /** Inspects and removes the control machines of a zone from one of them. */
@@ -59,6 +60,9 @@ public record ControlPeers(ControlPlane plane, ControlMachine machine) {
         ControlMember member =
                 MemberRules.removable(members(), name, machine.record().self());
         MemberRules.requireQuorumAfterRemoval(voters, healthy(voters), member.address());
+        try (KubernetesClient administrator = machine.administrator()) {
+            ControlLedger.requireCopyBesides(administrator, member);
+        }
         return member;
     }
 
@@ -76,6 +80,7 @@ public record ControlPeers(ControlPlane plane, ControlMachine machine) {
                 for (ControlComponent component : plane.components(machine)) {
                     component.forget(administrator, member.name());
                 }
+                new LedgerStore(administrator).removeMember(member.name());
             });
             ControlMachine successor = machine.record().phase() == ControlRecord.Phase.ESTABLISHED
                             && new OwnChain(machine.folder()).exists()

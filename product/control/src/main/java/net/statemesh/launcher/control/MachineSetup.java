@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.checks.AddressCheck;
@@ -18,6 +19,7 @@ import net.statemesh.cluster.checks.ClockCheck;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.ControlVersions;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
+import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.process.Command;
@@ -139,8 +141,23 @@ public record MachineSetup(ControlPlane plane, Optional<Path> source, boolean ma
                         .toList(),
                 mayInstall,
                 line -> progress.doing("packages", line));
+        if (!machine.record().peers().isEmpty()
+                || LedgerDatabase.onControlMachine(machine.folder()).server().isPresent()) {
+            prepareLedgerReplication();
+        }
         Host.prepareBuilds(mayInstall, line -> progress.doing("packages", line));
         new Prometheus(machine.folder()).enableIfAvailable(mayInstall, line -> progress.doing("metrics", line));
         return machine.record().withBinaries(binaries);
+    }
+
+    /** A command on another machine can start the replication, and no service installs packages. Until then, the zone works without them. */
+    public void prepareLedgerReplication() {
+        Consumer<String> progress = line -> plane.progress().doing("packages", line);
+        try {
+            Host.requirePackages(LedgerDatabase.REPLICATION_PACKAGES, mayInstall, progress);
+        } catch (StateMeshException e) {
+            progress.accept("a billed zone with several control machines also needs: "
+                    + e.next().getFirst());
+        }
     }
 }

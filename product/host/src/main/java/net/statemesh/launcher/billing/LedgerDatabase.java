@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import net.statemesh.api.billing.BillingErrors;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.BillingConfig;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.launcher.component.Site;
@@ -18,8 +20,10 @@ import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.DatabaseUrl;
+import net.statemesh.postgres.PatroniMember;
 import net.statemesh.postgres.PostgresInstallation;
 import net.statemesh.postgres.PostgresServer;
+import net.statemesh.postgres.ReplicationState;
 
 /**
  * The database of a billed zone.
@@ -31,6 +35,9 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
             "postgresql",
             List.of("postgres"),
             PostgresInstallation.folders().stream().map(Path::toString).toList());
+
+    public static final List<RequiredPackage> REPLICATION_PACKAGES =
+            List.of(PACKAGE, new RequiredPackage("patroni", List.of("patroni"), List.of("/usr/bin")));
 
     private static final int CONTROL_PORT = 15_430;
 
@@ -52,7 +59,11 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
         boolean isOwn = Files.isReadable(BillingRecord.file(folder))
                 ? settings().database().isEmpty()
                 : Files.isDirectory(home(folder));
-        return isOwn ? Optional.of(new PostgresServer(home(folder), port, "billing")) : Optional.empty();
+        return isOwn ? Optional.of(ownServer()) : Optional.empty();
+    }
+
+    PostgresServer ownServer() {
+        return new PostgresServer(home(folder), port, "billing");
     }
 
     public DatabaseUrl url() throws IOException {
@@ -65,6 +76,16 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
 
     /** Writes the ledger into the billing folder, where a backup finds it. A stopped server is started for that time. */
     public void dump(Consumer<String> progress) throws IOException {
+        LedgerRecord record = LedgerRecord.in(folder);
+        if (record.isReplicated()
+                && !Listening.at("127.0.0.1:" + port)
+                && (Files.notExists(ownServer().data())
+                        || Listening.at(record.address() + ":" + PatroniMember.apiPort(ownServer())))) {
+            throw new StateMeshException(
+                    BillingErrors.UNAVAILABLE,
+                    "This machine's copy of the ledger is not ready.",
+                    "try again later, or take the backup on another control machine");
+        }
         if (!BillingRecord.isIn(folder)
                 || server().filter(own -> Files.notExists(own.data())).isPresent()) {
             return;
@@ -73,6 +94,9 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
         Optional<PostgresServer> stopped = server().filter(_ -> !Listening.at("127.0.0.1:" + port));
         try (Closeable _ = stopped.isPresent() ? stopped.get().startTemporarily() : () -> {};
                 Database database = new Database(url())) {
+            if (record.isReplicated() && ReplicationState.of(database).isDetached()) {
+                progress.accept("warning: this machine does not follow a primary, so its ledger may be outdated");
+            }
             Path dump = BillingRecord.home(folder).resolve(BillingConfig.DUMP);
             Ledger.SCHEMA.dump(database, dump);
         }

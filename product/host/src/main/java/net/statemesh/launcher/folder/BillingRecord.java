@@ -10,7 +10,7 @@ import java.util.Optional;
 import net.statemesh.machine.AtomicFile;
 
 /**
- * The billing settings of the machine that runs the zone's billing service. They include a password.
+ * The billing settings of a local zone or a control machine. They include a password.
  *
  * @param database the URL of the administrator's database; empty if the zone runs PostgreSQL itself
  * @param pot the escrow as JSON; empty on the zone's own development chain

@@ -53,6 +53,7 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
                     List.of(LedgerDatabase.PACKAGE),
                     setup.mayInstall(),
                     line -> plane.progress().doing("packages", line));
+            setup.prepareLedgerReplication();
         }
         ControlRecord record = setup.install(planned, Optional.of(backup.versions()));
 

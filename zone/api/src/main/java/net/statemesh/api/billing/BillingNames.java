@@ -11,6 +11,9 @@ public final class BillingNames {
 
     public static final String URL_KEY = "url";
 
+    /** The comma-separated URLs of all machines that can run the service. Only the active one accepts connections. */
+    public static final String CANDIDATES_KEY = "candidates";
+
     private BillingNames() {}
 
     /**
