@@ -91,6 +91,7 @@ public record ControlPlane(
                     () -> before.save(ZoneObjects.install(administrator, before, components(before), change)));
             ControlMachine machine = ControlMachine.read(before.folder());
             progress.retry(KubernetesServers.API_SERVER, () -> new Revocations(machine).load(administrator));
+            new ControlLedger(this, machine).synchronize(administrator);
             for (List<ControlComponent> stage : laterStages(machine)) {
                 start(machine, stage, administrator);
             }
