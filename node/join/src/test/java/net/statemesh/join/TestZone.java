@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -33,7 +34,9 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
+import net.statemesh.join.protocol.EdgeProfile;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.kube.embedded.ApiServer;
@@ -53,6 +56,7 @@ final class TestZone implements AutoCloseable {
             List.of());
 
     final CertificateAuthority authority = authority(Clock.systemUTC());
+    final CertificateAuthority publicAuthority = authority(Clock.systemUTC());
     final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
     final KubernetesClient administrator;
     final NodeAdministration nodes;
@@ -120,7 +124,10 @@ final class TestZone implements AutoCloseable {
         keys.init(store, new char[0]);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), new TrustManager[0], null);
-        Enrollment enrollment = new Enrollment(clientOf(group), authority, () -> PROFILE, now::get);
+        KubernetesClient client = clientOf(group);
+        EdgeEnrollment edges = new EdgeEnrollment(
+                client, publicAuthority, () -> new EdgeProfile.Secrets("00", "europe", "keys"), now::get);
+        Enrollment enrollment = new Enrollment(client, authority, () -> PROFILE, now::get, Optional.of(edges));
         parts.keep(enrollment.followGrants(_ -> {}));
         return URI.create("https://127.0.0.1:"
                 + parts.keep(new EnrollmentServer(

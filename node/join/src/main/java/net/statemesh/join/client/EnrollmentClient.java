@@ -9,6 +9,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketException;
 import java.net.URI;
+import java.security.KeyPair;
+import java.security.SecureRandom;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
@@ -23,9 +25,17 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Retry;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.identity.AlternativeNames;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.CertificateRequest;
+import net.statemesh.identity.Identity;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.identity.Subject;
 import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.protocol.EdgeProfile;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
+import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.SignedRequest;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.HttpCall;
@@ -77,6 +87,27 @@ public final class EnrollmentClient {
 
     public void leave(Messages.Leave request, SigningKey nodeKey) {
         callSigned(Messages.Leave.PATH, request, nodeKey, Messages.Leave.class);
+    }
+
+    public EdgeProfile edgeProfile(NodeAssignment grant, SigningKey nodeKey) {
+        return callSigned(
+                Messages.Edge.PROFILE_PATH, new Messages.Edge(grant.name(), grant.id()), nodeKey, EdgeProfile.class);
+    }
+
+    public void publishEdge(NodeAssignment grant, SigningKey nodeKey) {
+        callSigned(
+                Messages.Edge.PUBLISH_PATH, new Messages.Edge(grant.name(), grant.id()), nodeKey, Messages.Edge.class);
+    }
+
+    /** Generates a key, and has the zone's public CA certify it for an edge machine's router. */
+    public Identity issueHost(NodeAssignment grant, AlternativeNames names, SigningKey nodeKey) {
+        KeyPair keys = CertificateAuthority.generateKeys(new SecureRandom());
+        Messages.SignHost request = new Messages.SignHost(
+                grant.name(), grant.id(), CertificateRequest.create(keys, new Subject(grant.name()), names));
+        Messages.SignedHost signed = callSigned(Messages.SignHost.PATH, request, nodeKey, Messages.SignedHost.class);
+        return Identity.parse(signed.certificate(), PemFiles.text(keys.getPrivate()))
+                .orElseThrow(() -> EnrollmentErrors.error(
+                        EnrollmentErrors.UNAVAILABLE, "the zone has returned an invalid certificate."));
     }
 
     private <T> T callSigned(String path, Record request, SigningKey nodeKey, Class<T> type) {

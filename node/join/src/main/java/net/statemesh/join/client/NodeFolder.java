@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.CertificateRequest;
@@ -124,6 +125,13 @@ public record NodeFolder(Path path) {
             write(stateFile(), EnrollmentJson.write(state) + "\n");
         }
         return state;
+    }
+
+    /** Asks the zone for its profile and for new certificates, and {@linkplain #store stores} them. */
+    public State renew(State state, SigningKey nodeKey) throws IOException {
+        Messages.Renew request =
+                new Messages.Renew(state.grant().name(), state.grant().id(), certificateRequest());
+        return store(client(state.zone()).renew(request, nodeKey), Instant.now());
     }
 
     /** A client for the zone's control machines, in random order to spread the load. */

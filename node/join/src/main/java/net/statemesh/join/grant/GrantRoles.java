@@ -33,6 +33,14 @@ public final class GrantRoles {
         all.addAll(configMapsRole(NAMESPACE, MESH_GROUP, "get", "list", "watch", "update"));
         all.addAll(configMapsRole(NAMESPACE, ENROLLMENT_GROUP, "get", "list", "watch", "create", "update", "delete"));
         all.addAll(configMapsRole(SystemNames.NAMESPACE, ENROLLMENT_GROUP, "get"));
+        all.addAll(role(
+                SystemNames.NAMESPACE,
+                "statemesh-edge-addresses",
+                ENROLLMENT_GROUP,
+                rule("", "configmaps", "update")
+                        .edit()
+                        .withResourceNames(SystemNames.ZONE_CONFIG_MAP)
+                        .build()));
         all.addAll(clusterRole(
                 "statemesh-enrollment",
                 List.of(ENROLLMENT_GROUP),

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -31,9 +32,6 @@ public final class GrantStore {
             MAX_ATTEMPTS,
             e -> e instanceof KubernetesClientException refusal
                     && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT);
-    private static final String SLOT_LABEL = "grant.statemesh.net/slot-of";
-    /** Node names have no dots, so a slot cannot collide with a node's entry. */
-    private static final String SLOT_PREFIX = "slot.";
 
     private final KubernetesClient client;
 
@@ -120,27 +118,32 @@ public final class GrantStore {
      */
     public int claimSlot(MachineEntry entry, ZoneAddresses addresses) {
         String uid = entry.stored().getMetadata().getUid();
+        boolean isEdge = entry.edgeAddress().isPresent();
+        String kind = isEdge ? "edge-slot" : "slot";
+        String label = "grant.statemesh.net/" + kind + "-of";
+        String prefix = kind + "."; // Machine names have no dots, so a slot cannot collide with an entry.
+        int slots = isEdge ? addresses.maxEdges() : addresses.maxNodes();
         BitSet taken = new BitSet();
-        for (ConfigMap claim : configMaps().withLabel(SLOT_LABEL).list().getItems()) {
-            int slot = Integer.parseInt(claim.getMetadata().getName().substring(SLOT_PREFIX.length()));
-            if (uid.equals(claim.getMetadata().getLabels().get(SLOT_LABEL))) {
+        for (ConfigMap claim : configMaps().withLabel(label).list().getItems()) {
+            int slot = Integer.parseInt(claim.getMetadata().getName().substring(prefix.length()));
+            if (uid.equals(claim.getMetadata().getLabels().get(label))) {
                 return slot;
             }
             taken.set(slot);
         }
         int free = taken.nextClearBit(0);
-        if (free >= addresses.maxNodes()) {
+        if (free >= slots) {
             throw EnrollmentErrors.error(
                     EnrollmentErrors.ZONE_FULL,
-                    "all " + addresses.maxNodes() + " node addresses of the range " + addresses.range()
+                    "all " + slots + (isEdge ? " edge" : " node") + " addresses of the range " + addresses.range()
                             + " are in use.",
                     "ask the zone's administrator for an invitation under the name of a revoked node");
         }
         configMaps()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
-                        .withName(SLOT_PREFIX + free)
-                        .addToLabels(SLOT_LABEL, uid)
+                        .withName(prefix + free)
+                        .addToLabels(label, uid)
                         .addNewOwnerReference()
                         .withApiVersion("v1")
                         .withKind("ConfigMap")
@@ -158,6 +161,14 @@ public final class GrantStore {
                 .resource(entry.stored())
                 .lockResourceVersion(entry.stored().getMetadata().getResourceVersion())
                 .delete();
+    }
+
+    /** Returns the entries of the edge machines that are invited or enrolled, and not revoked. */
+    List<MachineEntry> edges() {
+        return configMaps().withLabel(MachineEntry.EDGE_LABEL).list().getItems().stream()
+                .map(MachineEntry::new)
+                .filter(entry -> entry.revocation().isEmpty())
+                .toList();
     }
 
     FilterWatchListDeletable<ConfigMap, ConfigMapList, Resource<ConfigMap>> entries() {

@@ -28,6 +28,9 @@ public record MachineEntry(ConfigMap stored) {
     /** Lets the API server find the entry that has a WireGuard key. */
     static final String KEY_LABEL = "grant.statemesh.net/wireguard-key";
 
+    /** The label of an edge machine's entry. Its value is the machine's public address. */
+    static final String EDGE_LABEL = "grant.statemesh.net/edge-address";
+
     private static final String TERMS = "terms";
     private static final String GRANT = "grant";
     private static final String REVOCATION = "revocation";
@@ -51,6 +54,19 @@ public record MachineEntry(ConfigMap stored) {
 
     public String name() {
         return stored.getMetadata().getName();
+    }
+
+    /** Returns the public address, if this is the entry of an edge machine. */
+    public Optional<String> edgeAddress() {
+        return Optional.ofNullable(stored.getMetadata().getLabels().get(EDGE_LABEL));
+    }
+
+    MachineEntry asEdge(String address) {
+        return new MachineEntry(stored.edit()
+                .editMetadata()
+                .addToLabels(EDGE_LABEL, address)
+                .endMetadata()
+                .build());
     }
 
     public Optional<NodeTerms> terms() {
@@ -89,7 +105,12 @@ public record MachineEntry(ConfigMap stored) {
     }
 
     MachineEntry emptied() {
-        return new MachineEntry(stored.edit().withData(Map.of()).build());
+        return new MachineEntry(stored.edit()
+                .withData(Map.of())
+                .editMetadata()
+                .removeFromLabels(EDGE_LABEL)
+                .endMetadata()
+                .build());
     }
 
     private interface Parser<T> {

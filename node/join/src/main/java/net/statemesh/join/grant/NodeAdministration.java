@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.function.UnaryOperator;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.NodeNames;
@@ -36,6 +37,10 @@ public final class NodeAdministration {
      * key.
      */
     public void invite(String name, NodeTerms terms) {
+        invite(name, terms, UnaryOperator.identity());
+    }
+
+    void invite(String name, NodeTerms terms, UnaryOperator<MachineEntry> marked) {
         NodeNames.require(name);
         MachineEntry _ = GrantStore.retryOnConflict(() -> {
             MachineEntry entry = store.find(name).orElseGet(() -> MachineEntry.named(name));
@@ -46,8 +51,9 @@ public final class NodeAdministration {
                         "choose another name",
                         "or remove that node: statemesh node revoke " + name);
             }
+            requireNoEdgeCertificate(entry);
             entry.terms().ifPresent(before -> requireReusable(name, before, terms));
-            return store.save(entry.emptied()
+            return store.save(marked.apply(entry.emptied())
                     .with(terms.withKeyReservedUntil(
                             entry.terms().map(NodeTerms::keyReservedUntil).orElse(Instant.EPOCH))));
         });
@@ -59,7 +65,7 @@ public final class NodeAdministration {
      */
     public void revoke(String name, String reason) {
         NodeNames.require(name);
-        MachineEntry _ = GrantStore.retryOnConflict(() -> {
+        MachineEntry ended = GrantStore.retryOnConflict(() -> {
             MachineEntry entry = store.find(name)
                     .filter(found -> found.terms().isPresent())
                     .orElseThrow(() -> EnrollmentErrors.error(
@@ -69,6 +75,10 @@ public final class NodeAdministration {
                             "in a zone that was not built by 'statemesh zone create': kubectl delete node " + name));
             return entry.revocation().isPresent() ? entry : store.save(revoked(entry, reason));
         });
+        if (ended.edgeAddress().isPresent()) {
+            new EdgeMachines(client, clock).unpublishRevoked();
+            return;
+        }
         client.nodes().withName(name).delete();
         for (Pod pod : client.pods()
                 .inAnyNamespace()
@@ -117,6 +127,23 @@ public final class NodeAdministration {
                     "choose another name, or wait until then",
                     "to invite the same machine again, add: --node-key " + before.nodeKey());
         }
+    }
+
+    /** A new invitation would end the revocation, so even the same machine must wait. */
+    private void requireNoEdgeCertificate(MachineEntry entry) {
+        entry.revocation()
+                .filter(_ -> entry.edgeAddress().isPresent() && entry.grant().isPresent())
+                .map(revocation -> revocation
+                        .time()
+                        .plus(EdgeMachines.CERTIFICATE_LIFETIME)
+                        .plus(CertificateAuthority.BACKDATED))
+                .filter(clock.instant()::isBefore)
+                .ifPresent(expiry -> {
+                    throw EnrollmentErrors.error(
+                            EnrollmentErrors.NAME_TAKEN,
+                            "the name '" + entry.name() + "' belongs to a removed edge machine until " + expiry + ".",
+                            "choose another name");
+                });
     }
 
     private static boolean isMember(MachineEntry entry) {

@@ -58,6 +58,23 @@ public final class Messages {
         public static final String PATH = "/v1/leave";
     }
 
+    /** A request of an edge machine. */
+    public record Edge(String name, String grantId) {
+        /** Asks for its {@link EdgeProfile}. */
+        public static final String PROFILE_PATH = "/v1/edge/profile";
+
+        /** Asks the zone to check its router and to list it in DNS. The response repeats the request. */
+        public static final String PUBLISH_PATH = "/v1/edge/publish";
+    }
+
+    /** Asks the public CA to certify the key and the DNS names of an edge machine's PKCS #10 request. */
+    public record SignHost(String name, String grantId, String certificateRequest) {
+        public static final String PATH = "/v1/edge/sign";
+    }
+
+    /** The response to {@link SignHost}, in PEM format. */
+    public record SignedHost(String certificate) {}
+
     /** The response to any request that fails. */
     public record Failure(ErrorCode error, String message, List<String> next) {}
 }

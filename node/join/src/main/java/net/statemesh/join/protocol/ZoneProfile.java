@@ -2,6 +2,7 @@
 package net.statemesh.join.protocol;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import net.statemesh.api.node.ZoneAddresses;
@@ -46,6 +47,13 @@ public record ZoneProfile(
         }
         controlMachines = List.copyOf(controlMachines);
         rpc = List.copyOf(rpc);
+    }
+
+    /** Returns a port of each control machine, inside the mesh. */
+    public List<InetSocketAddress> inMesh(int port) {
+        return controlMachines.stream()
+                .map(control -> new InetSocketAddress(control.meshAddress(), port))
+                .toList();
     }
 
     public ZoneAddresses addresses() {

@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,6 +37,8 @@ import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.NodeNames;
 import net.statemesh.join.protocol.SignedRequest;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.mesh.Mesh;
+import net.statemesh.mesh.membership.Endpoint;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.MemberRole;
 import net.statemesh.mesh.membership.WireGuardKey;
@@ -53,11 +57,22 @@ public final class Enrollment {
     private final CertificateAuthority authority;
     private final Supplier<ZoneProfile> zone;
     private final InstantSource clock;
+    private final Optional<EdgeEnrollment> edges;
     private final RequestLimits limits = new RequestLimits();
     private volatile Set<String> memberKeys = Set.of();
 
     public Enrollment(
             KubernetesClient client, CertificateAuthority authority, Supplier<ZoneProfile> zone, InstantSource clock) {
+        this(client, authority, zone, clock, Optional.empty());
+    }
+
+    public Enrollment(
+            KubernetesClient client,
+            CertificateAuthority authority,
+            Supplier<ZoneProfile> zone,
+            InstantSource clock,
+            Optional<EdgeEnrollment> edges) {
+        this.edges = edges;
         this.client = client;
         this.store = new GrantStore(client);
         this.authority = authority;
@@ -104,7 +119,30 @@ public final class Enrollment {
             case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
             case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
             case Messages.Leave.PATH -> leave(EnrollmentJson.read(signed.payload(), Messages.Leave.class), nodeKey);
+            case Messages.Edge.PROFILE_PATH, Messages.Edge.PUBLISH_PATH, Messages.SignHost.PATH ->
+                handleEdge(path, signed.payload(), nodeKey);
             default -> throw new IOException("this version has no such operation");
+        };
+    }
+
+    private Record handleEdge(String path, String payload, String nodeKey) throws IOException {
+        Messages.Edge sender = EnrollmentJson.read(payload, Messages.Edge.class);
+        MachineEntry entry = EnrollmentRules.requireHolder(find(sender.name()), sender.grantId(), nodeKey);
+        EnrollmentRules.requireNotRevoked(entry);
+        EdgeEnrollment edge = edges.filter(_ -> entry.edgeAddress().isPresent())
+                .orElseThrow(() -> EnrollmentErrors.error(
+                        EnrollmentErrors.OTHER_KEY,
+                        entry.name() + " was not invited as an edge machine.",
+                        "statemesh zone edge invite --help"));
+        return switch (path) {
+            case Messages.Edge.PROFILE_PATH -> edge.profile(entry);
+            case Messages.SignHost.PATH ->
+                edge.sign(CertificateRequest.parse(
+                        EnrollmentJson.read(payload, Messages.SignHost.class).certificateRequest()));
+            default -> {
+                edge.publish(entry);
+                yield sender;
+            }
         };
     }
 
@@ -138,6 +176,18 @@ public final class Enrollment {
         ZoneProfile profile = zone.get();
         ZoneAddresses addresses = profile.addresses();
         int slot = store.claimSlot(entry, addresses);
+        if (entry.edgeAddress().isPresent()) {
+            LOG.info("event=edge-enrolled machine={} key={}", entry.name(), terms.nodeKey());
+            return new Grant(
+                    terms.id(),
+                    entry.name(),
+                    terms.nodeKey(),
+                    meshKey,
+                    addresses.edgeAddress(slot),
+                    null,
+                    MemberRole.NODE,
+                    new Endpoint(entry.edgeAddress().get(), Mesh.DEFAULT_PORT));
+        }
         Grant grant = new Grant(
                 terms.id(),
                 entry.name(),
@@ -180,6 +230,9 @@ public final class Enrollment {
     private Messages.Enrolled issue(MachineEntry entry, CertificateRequest tlsKey) {
         NodeAssignment grant =
                 describe(entry.grant().orElseThrow(), entry.terms().orElseThrow());
+        if (entry.edgeAddress().isPresent()) {
+            return issue(grant, tlsKey, EdgeEnrollment.subject(grant), EdgeEnrollment.certificateLifetime(grant));
+        }
         if (!GrantedNode.belongsTo(client.nodes().withName(grant.name()).get(), grant)) {
             throw EnrollmentErrors.error(
                     EnrollmentErrors.REVOKED,
@@ -190,17 +243,22 @@ public final class Enrollment {
         List<String> groups = new ArrayList<>(List.of("system:nodes"));
         groups.addAll(NodeGrant.groups(grant.address(), grant.podRange()));
         groups.add(NodeGrant.ID_GROUP_PREFIX + grant.id());
-        Subject subject = new Subject("system:node:" + grant.name(), groups);
+        return issue(grant, tlsKey, new Subject("system:node:" + grant.name(), groups), NodeTerms.CERTIFICATE_LIFETIME);
+    }
+
+    private Messages.Enrolled issue(
+            NodeAssignment grant, CertificateRequest tlsKey, Subject subject, Duration lifetime) {
         AlternativeNames address = new AlternativeNames(List.of(), List.of(InetAddress.ofLiteral(grant.address())));
         return new Messages.Enrolled(
                 zone.get(),
                 grant,
-                sign(tlsKey, subject, AlternativeNames.NONE, Usage.CLIENT),
-                sign(tlsKey, subject, address, Usage.SERVER));
+                sign(tlsKey, subject, AlternativeNames.NONE, Usage.CLIENT, lifetime),
+                sign(tlsKey, subject, address, Usage.SERVER, lifetime));
     }
 
-    private String sign(CertificateRequest key, Subject subject, AlternativeNames names, Usage usage) {
-        return PemFiles.text(List.of(authority.sign(key, subject, names, usage, NodeTerms.CERTIFICATE_LIFETIME)));
+    private String sign(
+            CertificateRequest key, Subject subject, AlternativeNames names, Usage usage, Duration lifetime) {
+        return PemFiles.text(List.of(authority.sign(key, subject, names, usage, lifetime)));
     }
 
     private Optional<MachineEntry> find(String name) {
@@ -212,7 +270,7 @@ public final class Enrollment {
                 grant.id(),
                 grant.name(),
                 grant.address().toString(),
-                String.valueOf(grant.podRange()),
+                Objects.toString(grant.podRange(), ""),
                 terms.allocatable());
     }
 }

@@ -102,7 +102,7 @@ class ControlPlaneTest {
         AuthorizationFile authorizers = new Revocations(machine).file();
         Path file = authorizers.folder().resolve("authorizers.yaml");
         server.configure();
-        assertThat(file).content().contains("g in [\"system:nodes\"]", "failurePolicy: Deny");
+        assertThat(file).content().contains("g in [\"statemesh:edges\",\"system:nodes\"]", "failurePolicy: Deny");
         assertThat(file.resolveSibling("webhook.kubeconfig")).exists();
 
         authorizers.deny(Set.of("stolen"));
@@ -111,7 +111,7 @@ class ControlPlaneTest {
 
         Files.delete(file);
         server.configure();
-        assertThat(file).content().contains("g in [\"system:nodes\"]");
+        assertThat(file).content().contains("g in [\"statemesh:edges\",\"system:nodes\"]");
     }
 
     @Test

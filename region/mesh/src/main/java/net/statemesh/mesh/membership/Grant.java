@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id identifies one admission; a machine that is admitted again gets a new one
  * @param identityKey the node key that enrolled, which the mesh only displays
- * @param endpoint where a control machine is reached from outside the mesh
- * @param gateway whether this control machine forwards traffic to and from other zones
+ * @param endpoint where a control machine or an edge machine is reached from outside the mesh
+ * @param gateway whether this machine can forward traffic to and from other zones
  */
 public record Grant(
         String id,
@@ -42,7 +42,7 @@ public record Grant(
         require(podRange == null || !podRange.overlaps(address), "podRange", podRange, "separate from the address");
         require(role != null, "role", role, "CONTROL or NODE");
         require(role == MemberRole.NODE || endpoint != null, "endpoint", endpoint, "set for a control machine");
-        require(role == MemberRole.CONTROL || !gateway, "gateway", gateway, "false for a node");
+        require(endpoint != null || !gateway, "gateway", gateway, "false for a node");
     }
 
     public Grant(
@@ -55,6 +55,10 @@ public record Grant(
             MemberRole role,
             @Nullable Endpoint endpoint) {
         this(id, name, identityKey, wireGuardKey, address, podRange, role, endpoint, false);
+    }
+
+    public Grant asGateway() {
+        return new Grant(id, name, identityKey, wireGuardKey, address, podRange, role, endpoint, true);
     }
 
     public Grant withKey(WireGuardKey key) {

@@ -8,6 +8,6 @@ public enum MemberRole {
      * packets.
      */
     CONTROL,
-    /** An operator's machine. It may send only from its own address and pod range. */
+    /** An operator's machine, or an edge machine. It may send only from its own address and pod range. */
     NODE
 }

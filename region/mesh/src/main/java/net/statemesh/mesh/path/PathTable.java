@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.mesh.membership.Grant;
-import net.statemesh.mesh.membership.MemberRole;
 
 /** The paths to all peers that are being probed. Peers are identified by their mesh addresses. It is thread-safe. */
 public final class PathTable {
@@ -40,7 +39,7 @@ public final class PathTable {
     public synchronized void update(Topology next) {
         topology = next;
         always = next.peers().values().stream()
-                .filter(peer -> !next.probesOnDemand() || peer.role() == MemberRole.CONTROL)
+                .filter(peer -> !next.probesOnDemand() || peer.endpoint() != null)
                 .map(peer -> peer.address().first())
                 .toList();
         anyDemandMicros.keySet().retainAll(next.peers().keySet());
@@ -97,7 +96,7 @@ public final class PathTable {
 
     public synchronized boolean isProbed(Grant peer) {
         return !topology.probesOnDemand()
-                || peer.role() == MemberRole.CONTROL
+                || peer.endpoint() != null
                 || anyDemandMicros.containsKey(peer.address().first());
     }
 

@@ -21,6 +21,9 @@ public final class NodeGrant {
      */
     public static final String ID_GROUP_PREFIX = "statemesh:grant:";
 
+    /** The certificate group of all edge machines. */
+    public static final String EDGE_GROUP = "statemesh:edges";
+
     private NodeGrant() {}
 
     /**

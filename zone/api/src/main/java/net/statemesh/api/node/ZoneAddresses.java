@@ -39,6 +39,7 @@ public record ZoneAddresses(Ipv4Range range) {
     public static final int POD_PREFIX = 24;
 
     private static final int POD_ADDRESSES = 256;
+    private static final int FIRST_EDGE_INDEX = 10;
 
     public ZoneAddresses {
         if (!isAccepted(range)) {
@@ -83,6 +84,16 @@ public record ZoneAddresses(Ipv4Range range) {
     public Ipv4Range controlAddress(int index) {
         requireIndex(index, size(control()) - 1, "control machines");
         return new Ipv4Range(range.first() + 1 + index, Integer.SIZE);
+    }
+
+    public int maxEdges() {
+        return size(control()) - 1 - FIRST_EDGE_INDEX;
+    }
+
+    /** The address of an edge machine, counted from 0. */
+    public Ipv4Range edgeAddress(int index) {
+        requireIndex(index, maxEdges(), "edge machines");
+        return controlAddress(FIRST_EDGE_INDEX + index);
     }
 
     /** The address of a node, counted from 0. */

@@ -24,7 +24,7 @@ public record AuthorizationFile(Path home) {
     /** Keeps each expression well below the size that CEL accepts. */
     private static final int GROUPS_PER_WEBHOOK = 500;
 
-    private static final String ALL_NODES = "system:nodes";
+    private static final Set<String> ALL_MACHINES = Set.of("system:nodes", "statemesh:edges");
 
     /** The only folder that a writer needs. */
     public Path folder() {
@@ -37,7 +37,7 @@ public record AuthorizationFile(Path home) {
      */
     public Path ensure() throws IOException {
         if (Files.notExists(file())) {
-            deny(Set.of(ALL_NODES));
+            deny(ALL_MACHINES);
         }
         return file();
     }
