@@ -2,6 +2,8 @@
 package net.statemesh.console;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -12,6 +14,7 @@ import net.statemesh.console.http.HttpServer;
 import net.statemesh.console.login.OpenRequests;
 import net.statemesh.console.zone.ZoneAccess;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,24 @@ public final class ConsoleServer implements AutoCloseable {
         parts.keep(Daemon.start("console-accept", Set.of(IOException.class), () -> {
             adopt(listener.accept());
             return Duration.ZERO;
+        }));
+    }
+
+    /** Also listens on an address once it exists, but only for routers, because they enforce the rate limits. */
+    public void alsoListen(InetSocketAddress address, Ipv4Range routers) {
+        parts.keep(Daemon.start("console-accept-routers", Set.of(IOException.class), () -> {
+            try (ServerSocketChannel second = ServerSocketChannel.open(StandardProtocolFamily.INET)) {
+                second.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
+                while (true) {
+                    SocketChannel socket = second.accept();
+                    if (routers.contains(
+                            Ipv4Range.of(socket.socket().getInetAddress().getHostAddress()))) {
+                        adopt(socket);
+                    } else {
+                        socket.close();
+                    }
+                }
+            }
         }));
     }
 

@@ -41,6 +41,7 @@ import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
 import net.statemesh.launcher.command.ZoneControlCommands;
 import net.statemesh.launcher.command.ZoneCreateCommand;
+import net.statemesh.launcher.command.ZoneEdgeCommands;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
@@ -174,6 +175,7 @@ public final class Main {
                                 "join", "Add this machine to the control machines of a zone.", ZoneJoinCommand::new),
                         CommandEntry.leaf("upgrade", "Upgrade this control machine.", ZoneUpgradeCommand::new),
                         ZoneControlCommands.entry(),
+                        ZoneEdgeCommands.entry(),
                         CommandEntry.leaf(
                                 "backup",
                                 "Write the state of a zone on this machine to an encrypted file.",

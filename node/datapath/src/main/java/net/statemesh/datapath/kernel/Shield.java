@@ -78,8 +78,8 @@ public final class Shield {
     public void raise(Settings settings, boolean hasDevice) {
         LoadedObject object = new LoadedObject(libbpf, OBJECT, folder);
         libbpf.disableLogging();
-        fill(object, settings);
         try {
+            fill(object, settings);
             Files.createDirectories(folder);
             if (!kept.replaceProgram(hook(), object.program("shield"))) {
                 Files.deleteIfExists(hook());
@@ -89,6 +89,8 @@ public final class Shield {
             kept.pin(object.descriptorOfMap("outcomes"), outcomes());
         } catch (IOException e) {
             throw new KernelException("the shield cannot be kept in " + folder, e);
+        } finally {
+            object.close();
         }
     }
 
@@ -132,6 +134,11 @@ public final class Shield {
                     XDP,
                     Libbpf.struct(arena, LINK_OPTIONS_BYTES, where));
         }
+    }
+
+    /** Whether the filter of this interface index is pinned. It does not load libbpf. */
+    public static boolean isPinned(Path pins, int link) {
+        return Files.exists(pins.resolve(Integer.toString(link)).resolve("hook"));
     }
 
     /** Returns the packet counts, or empty if no filter is installed. */

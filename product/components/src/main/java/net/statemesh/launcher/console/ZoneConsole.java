@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.route.BackendTls;
@@ -45,7 +46,7 @@ public final class ZoneConsole {
             List.of(ConsoleNames.SERVER_NAME),
             List.of());
 
-    /** On loopback. */
+    /** On loopback, and on the mesh address for the routers of edge machines. */
     public static final int CONTROL_PORT = 19_634;
 
     private static final int FIRST_LOCAL_PORT = 19_800;
@@ -64,8 +65,11 @@ public final class ZoneConsole {
 
     /** The router verifies the console's certificate, so that another user of the machine who takes the port gets no logins. */
     public static Endpoint endpoint(ZoneFolder folder, int port) throws IOException {
-        BackendTls verified =
-                new BackendTls(ConsoleNames.SERVER_NAME, Files.readString(folder.certificate(ZonePki.ZONE_CA)));
+        return endpoint(folder.certificate(ZonePki.ZONE_CA), port);
+    }
+
+    public static Endpoint endpoint(Path zoneCa, int port) throws IOException {
+        BackendTls verified = new BackendTls(ConsoleNames.SERVER_NAME, Files.readString(zoneCa));
         return new Endpoint(LOOPBACK, port, IDENTITY.name(), new Endpoint.Transport(false, true, verified));
     }
 
@@ -84,7 +88,8 @@ public final class ZoneConsole {
                         Optional.of(site.chain().rpc()).filter(url -> !url.isEmpty()),
                         Optional.of(folder.root())),
                 folder.master().resolve(EmbeddedAuditLog.FILE),
-                folder.master());
+                folder.master(),
+                _ -> {});
     }
 
     public static Parts start(ControlMachine machine, int historyPort) throws IOException {
@@ -100,7 +105,10 @@ public final class ZoneConsole {
                         Optional.empty(),
                         Optional.of(folder.root())),
                 folder.root().resolve("kubernetes/audit.log"),
-                home(machine));
+                home(machine),
+                server -> server.alsoListen(
+                        new InetSocketAddress(machine.meshAddress(), CONTROL_PORT),
+                        machine.addresses().control()));
     }
 
     /** Returns the folder in which a control machine keeps its position in the audit log. */
@@ -109,13 +117,14 @@ public final class ZoneConsole {
     }
 
     /** The master must run even if the console's port is taken, so the console keeps trying in the background. */
-    private static Parts start(ConsoleConfig config, Path auditLog, Path state) {
+    private static Parts start(ConsoleConfig config, Path auditLog, Path state, Consumer<ConsoleServer> started) {
         Parts parts = new Parts();
         ZoneAccess zone = parts.keep(new ZoneAccess(config));
         parts.keep(new AuditCollector(auditLog, state.resolve("audit-position"), zone::own).start());
         parts.keep(Daemon.start("console", Set.of(IOException.class), () -> {
             try (ConsoleServer server = new ConsoleServer(zone, Clock.systemUTC())) {
                 LOG.info("event=console-listening port={}", server.port());
+                started.accept(server);
                 Thread.sleep(Long.MAX_VALUE);
             }
             return Duration.ZERO;

@@ -72,6 +72,18 @@ record Catalog(List<Program> programs) implements ComponentThreads.Roles {
         return services;
     }
 
+    List<Service> configureEdge(EdgeMachine machine, boolean startsWithMesh) throws IOException {
+        List<Service> services = new ArrayList<>();
+        for (Program program : programs) {
+            for (ProcessDefinition definition : program.onEdgeMachine(machine)) {
+                if (definition.startsWithMesh == startsWithMesh) {
+                    services.add(new HostComponent(definition).configure());
+                }
+            }
+        }
+        return services;
+    }
+
     List<HasMetadata> pods(ZoneSettings zone, String image) {
         return Stream.concat(
                         Stream.of(ZonePods.priority()),

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +22,12 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Subject;
+import net.statemesh.ingress.tls.RouterAuthority;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
+import net.statemesh.join.protocol.EdgeProfile;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.launcher.control.ControlMachine;
@@ -112,7 +116,12 @@ final class EnrollmentProgram implements Program {
                     new NodeAdministration(client, clock).prune();
                     return PRUNE_INTERVAL;
                 })) {
-            Enrollment enrollment = new Enrollment(client, authority, () -> profile(client, machine, meshKey), clock);
+            Enrollment enrollment = new Enrollment(
+                    client,
+                    authority,
+                    () -> profile(client, machine, meshKey),
+                    clock,
+                    Optional.of(edges(client, folder, clock)));
             AtomicReference<Optional<Set<String>>> revoked = new AtomicReference<>(Optional.empty());
             try (EnrollmentServer _ = new EnrollmentServer(
                             new InetSocketAddress(ZoneProfile.ENROLLMENT_PORT),
@@ -126,6 +135,13 @@ final class EnrollmentProgram implements Program {
                 life.untilSignalled();
             }
         }
+    }
+
+    private static EdgeEnrollment edges(KubernetesClient client, ZoneFolder folder, Clock clock) {
+        CertificateAuthority authority = CertificateAuthority.load(
+                folder.certificate(ZonePki.PUBLIC_CA), folder.key(ZonePki.PUBLIC_CA), clock, new SecureRandom());
+        String routers = HexFormat.of().formatHex(new RouterAuthority.Local(authority).peerSecret());
+        return new EdgeEnrollment(client, authority, () -> new EdgeProfile.Secrets(routers, "", ""), clock);
     }
 
     /** Keeps the stored revocations until the grants have been read. */

@@ -3,8 +3,7 @@ package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +16,18 @@ import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.Router;
 import net.statemesh.ingress.RouterConfig;
 import net.statemesh.ingress.route.Endpoint;
+import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.HealthProbe;
 import net.statemesh.launcher.control.Port;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.network.OuterInterface;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.Role;
@@ -38,6 +41,13 @@ public final class IngressProgram implements Program {
     public static final String NAME = "ingress";
 
     static final int CONTROL_STATUS_PORT = 19_631;
+    private static final String DESCRIPTION = "StateMesh zone: router";
+
+    private record Credentials(
+            Path kubeconfig,
+            Path zoneCa,
+            Path publicCa,
+            @Nullable Path publicCaKey) {}
 
     /** Where it reads what it was told. */
     public static Path config(ZoneFolder folder) {
@@ -107,6 +117,30 @@ public final class IngressProgram implements Program {
     }
 
     @Override
+    public List<ProcessDefinition> onEdgeMachine(EdgeMachine machine) {
+        Path home = machine.home(NAME);
+        Path file = home.resolve("ingress.json");
+        NodeFolder node = machine.paths().node();
+        return List.of(ProcessDefinition.of(
+                        NAME,
+                        () -> Host.product(NAME, DESCRIPTION, NAME, "--config", file.toString())
+                                .reading(node.clientCertificate())
+                                .confinedTo(home))
+                .configuredBy(file, () -> {
+                    PrivateFile.write(machine.publicCa(), machine.profile().publicCa());
+                    RouterConfig config = machineConfig(
+                            machine.profile().zone(),
+                            machine.profile().address(),
+                            home,
+                            new Credentials(node.kubeconfig(), node.authority(), machine.publicCa(), null));
+                    if (Files.notExists(file)) {
+                        new EdgeAuthority(machine).prepare(config);
+                    }
+                    PrivateFile.write(file, config.toJson());
+                }));
+    }
+
+    @Override
     public Optional<Progress> progress(Site site, UnaryOperator<String> shortened) {
         ZoneRecord zone = site.zone();
         return Optional.of(new Progress(
@@ -120,12 +154,18 @@ public final class IngressProgram implements Program {
         return Optional.of(Role.ofFile(IngressProgram::run));
     }
 
-    private static void run(RoleOptions options) throws InterruptedException {
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
         try (RoleLife life = new RoleLife();
-                Router router = Router.start(RouterConfig.read(options.file("--config")));
+                Router router = start(RouterConfig.read(options.file("--config")));
                 Daemon _ = Meters.inRouter(router)) {
             life.untilSignalled();
         }
+    }
+
+    private static Router start(RouterConfig config) throws IOException {
+        return config.stateDirectory().startsWith(EdgeMachine.folder(NodePaths.MACHINE)) && config.publicCaKey() == null
+                ? Router.start(config, new EdgeAuthority(EdgeMachine.read(NodePaths.MACHINE)))
+                : Router.start(config);
     }
 
     @Override
@@ -134,7 +174,7 @@ public final class IngressProgram implements Program {
     }
 
     private static ProcessDefinition definition(ZoneFolder folder, ProcessDefinition.Step write) {
-        return ProcessDefinition.ofConfig(NAME, "StateMesh zone: router", NAME, config(folder), write)
+        return ProcessDefinition.ofConfig(NAME, DESCRIPTION, NAME, config(folder), write)
                 .identities(List.of(ZoneIdentity.client(NAME, new Subject("statemesh:ingress", "statemesh:ingress"))));
     }
 
@@ -174,35 +214,38 @@ public final class IngressProgram implements Program {
 
     private static void writeConfig(ControlMachine machine) throws IOException {
         ZoneFolder folder = machine.folder();
-        ZoneSettings zone = machine.settings();
-        Path home = machine.home(NAME);
-        List<String> https = List.of("[::]:" + zone.httpsPort());
-        int dnsPort = zone.edge().dnsPort();
+        Credentials credentials = new Credentials(
+                machine.kubeconfig(NAME),
+                folder.certificate(ZonePki.ZONE_CA),
+                folder.caCertificate(),
+                folder.key(ZonePki.PUBLIC_CA));
         PrivateFile.write(
                 config(folder),
-                new RouterConfig(
-                                machine.kubeconfig(NAME),
-                                https,
-                                List.of("[::]:" + zone.httpPort()),
-                                List.of(),
-                                "127.0.0.1:" + CONTROL_STATUS_PORT,
-                                folder.caCertificate(),
-                                folder.key(ZonePki.PUBLIC_CA),
-                                home,
-                                home.resolve("access.log"),
-                                0,
-                                Limits.DEFAULTS,
-                                https,
-                                dnsPort == 0 ? List.of() : List.of(interfaceAddress(machine, dnsPort) + ":" + dnsPort),
-                                ZoneConsole.endpoint(folder, ZoneConsole.CONTROL_PORT))
+                machineConfig(machine.settings(), machine.address(), machine.home(NAME), credentials)
                         .toJson());
     }
 
-    /** Public DNS binds one address, because systemd-resolved and cluster DNS use port 53 on others. Connecting sends no packet. */
-    private static String interfaceAddress(ControlMachine machine, int port) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(machine.address(), port));
-            return socket.getLocalAddress().getHostAddress();
-        }
+    private static RouterConfig machineConfig(ZoneSettings zone, String address, Path home, Credentials credentials)
+            throws IOException {
+        List<String> https = List.of("[::]:" + zone.httpsPort());
+        int dnsPort = zone.edge().dnsPort();
+        // Public DNS binds one address, because systemd-resolved and cluster DNS use port 53 on others.
+        return new RouterConfig(
+                credentials.kubeconfig(),
+                https,
+                List.of("[::]:" + zone.httpPort()),
+                List.of(),
+                "127.0.0.1:" + CONTROL_STATUS_PORT,
+                credentials.publicCa(),
+                credentials.publicCaKey(),
+                home,
+                home.resolve("access.log"),
+                0,
+                Limits.DEFAULTS,
+                https,
+                dnsPort == 0
+                        ? List.of()
+                        : List.of(OuterInterface.localAddress(address).getHostAddress() + ":" + dnsPort),
+                ZoneConsole.endpoint(credentials.zoneCa(), ZoneConsole.CONTROL_PORT));
     }
 }

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.grant.MeshGrants;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.mesh.ControlMesh;
 import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.launcher.role.KubeconfigAccess;
@@ -57,12 +59,18 @@ public final class MeshProgram implements Program {
 
     @Override
     public List<ProcessDefinition> processes(Placement place) {
-        if (!(place instanceof Placement.EnrolledNode node)) {
-            return List.of();
-        }
-        ZoneProfile zone = node.state().zone();
-        NodeAssignment grant = node.state().grant();
-        MeshFolder folder = new MeshFolder(node.paths().mesh());
+        return place instanceof Placement.EnrolledNode node ? enrolled(node.paths(), node.state()) : List.of();
+    }
+
+    @Override
+    public List<ProcessDefinition> onEdgeMachine(EdgeMachine machine) {
+        return enrolled(machine.paths(), machine.state());
+    }
+
+    private List<ProcessDefinition> enrolled(NodePaths paths, NodeFolder.State state) {
+        ZoneProfile zone = state.zone();
+        NodeAssignment grant = state.grant();
+        MeshFolder folder = new MeshFolder(paths.mesh());
         return List.of(ProcessDefinition.of(name(), () -> {
                     folder.configure(new MeshConfig(
                             grant.name(),

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +19,6 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.join.client.ApiBalancer;
 import net.statemesh.join.client.NodeFolder;
-import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
@@ -100,7 +98,8 @@ final class NodeProgram implements Program {
                 new AtomicBoolean(storage.map(Files::exists).orElse(true));
         try (RoleLife life = new RoleLife();
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
-                ApiBalancer balancer = new ApiBalancer(NodeFolder.API_PORT, apiServers(state.zone()));
+                ApiBalancer balancer =
+                        new ApiBalancer(NodeFolder.API_PORT, state.zone().inMesh(NodeFolder.API_PORT));
                 Daemon _ = Daemon.start(
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
@@ -138,12 +137,8 @@ final class NodeProgram implements Program {
     }
 
     private static Duration renew(NodeFolder folder, SigningKey nodeKey, ApiBalancer balancer) throws IOException {
-        NodeFolder.State state = state(folder);
-        Messages.Renew request =
-                new Messages.Renew(state.grant().name(), state.grant().id(), folder.certificateRequest());
-        Messages.Enrolled renewed = folder.client(state.zone()).renew(request, nodeKey);
-        ZoneProfile zone = folder.store(renewed, Instant.now()).zone();
-        balancer.use(apiServers(zone));
+        ZoneProfile zone = folder.renew(state(folder), nodeKey).zone();
+        balancer.use(zone.inMesh(NodeFolder.API_PORT));
         ChainUrls.update(Objects.requireNonNull(folder.path().getParent()), zone);
         return RENEWAL_INTERVAL;
     }
@@ -175,11 +170,5 @@ final class NodeProgram implements Program {
 
     private static NodeFolder.State state(NodeFolder folder) throws IOException {
         return folder.state().orElseThrow(() -> new IOException(folder.path() + " holds no enrollment"));
-    }
-
-    private static List<InetSocketAddress> apiServers(ZoneProfile zone) {
-        return zone.controlMachines().stream()
-                .map(control -> new InetSocketAddress(control.meshAddress(), NodeFolder.API_PORT))
-                .toList();
     }
 }

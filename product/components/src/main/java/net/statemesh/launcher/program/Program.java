@@ -92,6 +92,11 @@ public interface Program {
                 .toList();
     }
 
+    /** Defines its processes on an edge machine, which runs only the programs that override this. */
+    default List<ProcessDefinition> onEdgeMachine(EdgeMachine machine) {
+        return List.of();
+    }
+
     /** A line of {@code up}. */
     record Progress(String title, String detail) {}
 }

@@ -61,6 +61,8 @@ public final class Programs {
             new MeshProgram(),
             new EnrollmentProgram(),
             new NodeProgram(),
+            new EdgeProgram(),
+            new ShieldProgram(),
             new NetworkProgram(),
             new ClusterDnsProgram(),
             new HostSupervisorProgram(),
@@ -112,6 +114,11 @@ public final class Programs {
     /** Writes the files of an enrolled node's components, and returns their services. */
     public static List<Service> configure(Placement.EnrolledNode node, boolean hasMesh) throws IOException {
         return CATALOG.configure(node, definition -> hasMesh || definition.startsWithMesh);
+    }
+
+    /** Writes the files of an edge machine's components that start with the mesh, or after it, and returns their services. */
+    public static List<Service> configureEdge(EdgeMachine machine, boolean startsWithMesh) throws IOException {
+        return CATALOG.configureEdge(machine, startsWithMesh);
     }
 
     /** Moves a service that an earlier release has installed into the process that it now shares. */

@@ -2,6 +2,10 @@
 package net.statemesh.launcher.network;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,9 +20,9 @@ import net.statemesh.datapath.kernel.Shield;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.process.Command;
 
-/** An interface of this machine by which the public comes, and its {@link Shield}. */
+/** An external interface of this machine, and its {@link Shield}. */
 public final class OuterInterface {
-    private static final Path BPF_FILES = Path.of("/sys/fs/bpf");
+
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final Path COOKIES = Path.of("/proc/sys/net/ipv4/tcp_syncookies");
     /** {@code ARPHRD_ETHER}. */
@@ -26,6 +30,7 @@ public final class OuterInterface {
 
     private final String name;
     private final int index;
+    private final Path bpfFiles = bpfFiles();
 
     public OuterInterface(String name) throws IOException {
         this.name = name;
@@ -43,12 +48,61 @@ public final class OuterInterface {
         index = found.getAsInt();
     }
 
-    /** Switches the kernel's SYN cookies on, where they are off: the shield sends no others. */
-    public void raise(Shield.Settings settings) throws IOException, InterruptedException {
-        if (!Files.readString(Path.of("/proc/self/mounts")).contains(" " + BPF_FILES + " bpf ")) {
-            Command.run(List.of("mount", "-t", "bpf", "bpf", BPF_FILES.toString()));
+    /** Returns the local address behind one of the machine's public addresses. Connecting sends no packet. */
+    public static InetAddress localAddress(String publicAddress) throws IOException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(publicAddress, 1));
+            return socket.getLocalAddress();
         }
-        boolean hasDevice = Files.exists(INTERFACES.resolve(name).resolve("device"));
+    }
+
+    /** Returns the name of the interface that receives the traffic for one of the machine's public addresses. */
+    public static String nameOf(String publicAddress) throws IOException {
+        NetworkInterface found = NetworkInterface.getByInetAddress(localAddress(publicAddress));
+        if (found == null) {
+            throw new IOException("no interface receives the traffic for " + publicAddress);
+        }
+        return found.getName().replaceFirst(":.*", "");
+    }
+
+    /** Pins are named by interface index, so a machine in a network namespace must not share them with its host. */
+    private static Path bpfFiles() throws IOException {
+        Path own = Path.of("/proc/self/ns/net");
+        Path first = Path.of("/proc/1/ns/net");
+        return Files.exists(first) && Files.isSameFile(own, first)
+                ? Path.of("/sys/fs/bpf")
+                : Path.of("/run/statemesh-bpf-" + Files.getAttribute(own, "unix:ino"));
+    }
+
+    private Path pins() {
+        return bpfFiles.resolve("statemesh-shield");
+    }
+
+    public boolean isShielded() {
+        return Shield.isPinned(pins(), index);
+    }
+
+    public void raise(Shield.Settings settings) throws IOException, InterruptedException {
+        raise(settings, true);
+    }
+
+    /**
+     * Attaches the filter, and turns on the kernel's SYN cookies, which it needs.
+     *
+     * @param inDriver whether to prefer native XDP, for which many drivers reset the link
+     */
+    public void raise(Shield.Settings settings, boolean inDriver) throws IOException {
+        if (!Files.readString(Path.of("/proc/self/mounts")).contains(" " + bpfFiles + " bpf ")) {
+            Command.run(List.of(
+                    "mount",
+                    "-t",
+                    "bpf",
+                    "-o",
+                    "mode=700",
+                    "bpf",
+                    Files.createDirectories(bpfFiles).toString()));
+        }
+        boolean hasDevice = inDriver && Files.exists(INTERFACES.resolve(name).resolve("device"));
         withShield(shield -> {
             shield.raise(settings, hasDevice);
             return true;
@@ -69,7 +123,7 @@ public final class OuterInterface {
 
     private <T> T withShield(Function<Shield, T> work) {
         try {
-            return work.apply(new Shield(BPF_FILES.resolve("statemesh-shield"), index));
+            return work.apply(new Shield(pins(), index));
         } catch (KernelException e) {
             throw new StateMeshException(
                     LauncherErrors.KERNEL_LACKS,

@@ -16,6 +16,7 @@ import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.invitation.InvitationFile;
 import net.statemesh.launcher.invitation.NodeInvitation;
 import net.statemesh.launcher.invitation.ZoneInvitation;
+import net.statemesh.launcher.join.EdgeJoin;
 import net.statemesh.launcher.join.EnrolledJoin;
 import net.statemesh.launcher.join.Join;
 import net.statemesh.launcher.join.NodeSettings;
@@ -137,7 +138,9 @@ public final class NodeJoinCommand implements Callable<Integer> {
                 .progress(
                         joined.isEmpty()
                                 ? "  nothing was changed"
-                                : "\n  Next: statemesh node status · statemesh node earnings");
+                                : invitation instanceof NodeInvitation single && single.edge()
+                                        ? "\n  Next: statemesh host status"
+                                        : "\n  Next: statemesh node status · statemesh node earnings");
         if (output.format().isDocument()) {
             session.console()
                     .result(Documents.render(
@@ -166,6 +169,21 @@ public final class NodeJoinCommand implements Callable<Integer> {
         if (!invitation.node().equals(name)) {
             InapplicableOptions.reject(
                     command, "this invitation, which is for the name " + invitation.node(), "--name");
+        }
+        if (invitation.edge()) {
+            InapplicableOptions.reject(
+                    command,
+                    "an edge machine",
+                    "--operator-key",
+                    "--binaries",
+                    "--cgroup-root",
+                    "--allow-egress",
+                    "--deny-egress",
+                    "--allow-smtp",
+                    "--connection-rate",
+                    "--cpu",
+                    "--memory");
+            return new EdgeJoin(invitation, !noInstall, timeout.steps(session)).run(dryRun);
         }
         EnrolledJoin.Options options = new EnrolledJoin.Options(
                 Optional.ofNullable(operatorKey),

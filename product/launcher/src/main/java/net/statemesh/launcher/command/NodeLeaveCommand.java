@@ -52,7 +52,7 @@ public final class NodeLeaveCommand implements Callable<Integer> {
         if (confirmation.given(
                 session,
                 "Take " + membership.node() + " out of " + membership.zone()
-                        + ", and permanently lose the height of its tower?")) {
+                        + (membership.rpc().isEmpty() ? "?" : ", and permanently lose the height of its tower?"))) {
             new Leave(membership, timeout.steps(session), force).run();
         }
         return 0;

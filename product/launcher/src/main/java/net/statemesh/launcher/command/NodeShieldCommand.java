@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -18,6 +19,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.datapath.kernel.Shield;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.network.OuterInterface;
+import net.statemesh.launcher.program.MachineShield;
+import net.statemesh.launcher.program.ShieldPorts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh node shield}. */
 @Command(
         description =
-                "Attaches an XDP filter that drops floods to the router's ports and absorbs SYN floods. It lasts until the next reboot.",
+                "Attaches an XDP filter that drops floods to the router's ports and absorbs SYN floods. Control and edge machines have it by default, and store these settings. On other machines, it lasts until the next reboot.",
         mixinStandardHelpOptions = true)
 public final class NodeShieldCommand implements Callable<Integer> {
     private static final int MAX_PORT = 65_535;
@@ -47,8 +50,8 @@ public final class NodeShieldCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "PORT",
             description =
-                    "TCP and UDP ports or FIRST-LAST ranges to protect (default: 53,80,443). Other ports are not filtered.")
-    private List<String> ports = List.of("53", "80", "443");
+                    "TCP and UDP ports or FIRST-LAST ranges to protect (default: the router's ports on a control or edge machine, otherwise 53,80,443). Other ports are not filtered.")
+    private List<String> ports = List.of();
 
     @Option(
             names = "--block",
@@ -75,23 +78,41 @@ public final class NodeShieldCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Shield.Settings settings = settings();
+        MachineShield.Choice choice = choice();
         OuterInterface outer = new OuterInterface(name);
         RootOnly.require(session, command, "only root can load and inspect eBPF programs.");
+        Optional<MachineShield> service = MachineShield.installed();
         if (counts) {
             session.console()
                     .result(outer.counts().map(NodeShieldCommand::table).orElse(name + " has no shield"));
         } else if (off) {
+            if (service.isPresent()) {
+                service.get().choose(name, MachineShield.Choice.OFF);
+            }
             session.console()
                     .done(
                             outer.lower()
                                     ? "the shield of " + name + " is removed"
                                     : "unchanged: " + name + " has no shield");
+        } else if (service.isPresent()) {
+            choice.ports()
+                    .forEach(port -> require(
+                            !ShieldPorts.isReserved(port),
+                            "--ports",
+                            "'" + port + "'",
+                            "a port that SSH, the mesh and the control plane do not use"));
+            service.get().choose(name, choice);
+            report(service.get().routerPorts());
         } else {
-            outer.raise(settings);
-            session.console().done("shielded  " + name + ", ports " + String.join(",", ports));
+            outer.raise(choice.settings(Set.of(53, 80, 443)));
+            report("53,80,443");
         }
         return 0;
+    }
+
+    private void report(String defaultPorts) {
+        session.console()
+                .done("shielded  " + name + ", ports " + (ports.isEmpty() ? defaultPorts : String.join(",", ports)));
     }
 
     private static String table(Map<Shield.Outcome, Long> counts) {
@@ -104,7 +125,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
                 .collect(Collectors.joining("\n"));
     }
 
-    private Shield.Settings settings() {
+    private MachineShield.Choice choice() {
         int options = command.commandLine().getParseResult().matchedOptions().stream()
                 .filter(option -> !option.inherited())
                 .distinct()
@@ -137,12 +158,7 @@ public final class NodeShieldCommand implements Callable<Integer> {
                 "--packets-per-second",
                 Integer.toString(packetsPerSecond),
                 "1 to " + MAX_PACKETS_PER_SECOND + ", or 0 for no limit");
-        return new Shield.Settings(
-                guarded,
-                AddressRange.of(blocked).stream()
-                        .map(range -> new Shield.Prefix(range.first(), range.bits()))
-                        .toList(),
-                packetsPerSecond);
+        return new MachineShield.Choice(true, List.copyOf(guarded), blocked, packetsPerSecond);
     }
 
     private static IntStream portsOf(String text) {

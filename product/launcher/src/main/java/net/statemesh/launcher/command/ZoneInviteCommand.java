@@ -160,7 +160,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
         Invitation invitation = inviter.draft(new Inviter.Wishes(expires, apiServer, rpc, clusterDns, signedKubelets));
         inviter.admit(invitation);
         Path target = file == null ? InvitationFile.of(invitation.zone()) : file;
-        write(target, InvitationJson.write(invitation));
+        write(session, target, InvitationJson.write(invitation));
         explain(invitation, target, inviter.labels());
     }
 
@@ -183,7 +183,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
         NodeInvitation invitation = inviter.draft(name, expires);
         nodes.invite(name, NodeTerms.of(invitation.token(), expires, nodeKey, labels, limit));
         Path target = file == null ? InvitationFile.of(name) : file;
-        write(target, invitation.toJson());
+        write(session, target, invitation.toJson());
         Console console = session.console();
         console.done("invited " + name + " to " + invitation.zone() + " until " + expires
                 + "; keep the file secret until it is used");
@@ -193,7 +193,7 @@ public final class ZoneInviteCommand implements Callable<Integer> {
         console.progress("  to revoke it:     statemesh node revoke " + name);
     }
 
-    private void write(Path target, String json) {
+    static void write(Session session, Path target, String json) {
         if (target.toString().equals("-") || target.equals(Path.of("/dev/stdout"))) {
             session.console().result(json);
         } else {

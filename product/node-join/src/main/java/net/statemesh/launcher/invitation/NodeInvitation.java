@@ -2,6 +2,7 @@
 package net.statemesh.launcher.invitation;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -15,9 +16,16 @@ import net.statemesh.join.protocol.NodeNames;
  *
  * @param servers the enrollment services of the control machines
  * @param expires for the reader; the zone enforces its own copy
+ * @param edge whether it admits an edge machine; the zone also enforces this
  */
 public record NodeInvitation(
-        String zone, String node, List<URI> servers, ClusterAuthority authority, InvitationToken token, Instant expires)
+        String zone,
+        String node,
+        List<URI> servers,
+        ClusterAuthority authority,
+        InvitationToken token,
+        Instant expires,
+        boolean edge)
         implements ZoneInvitation {
     static final int FORMAT = 2;
     private static final int MAX_SERVERS = 16;
@@ -27,9 +35,23 @@ public record NodeInvitation(
         servers = List.copyOf(servers);
     }
 
+    public NodeInvitation(
+            String zone,
+            String node,
+            List<URI> servers,
+            ClusterAuthority authority,
+            InvitationToken token,
+            Instant expires) {
+        this(zone, node, servers, authority, token, expires, false);
+    }
+
+    public NodeInvitation forEdge() {
+        return new NodeInvitation(zone, node, servers, authority, token, expires, true);
+    }
+
     /** The file's content, which includes the secret token. */
     public String toJson() {
-        return JsonNodeFactory.instance
+        ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("format", FORMAT)
                 .put("zone", zone)
@@ -37,12 +59,13 @@ public record NodeInvitation(
                 .putPOJO("servers", servers)
                 .put("authority", authority.pem())
                 .put("token", token.secret())
-                .put("expires", expires.toString())
-                .toPrettyString();
+                .put("expires", expires.toString());
+        return (edge ? json.put("edge", true) : json).toPrettyString();
     }
 
     static NodeInvitation of(Field root) {
-        InvitationJson.requireOnly(root, Set.of("format", "zone", "node", "servers", "authority", "token", "expires"));
+        InvitationJson.requireOnly(
+                root, Set.of("format", "zone", "node", "servers", "authority", "token", "expires", "edge"));
         Field servers = root.child("servers");
         servers.require(
                 !servers.value().isEmpty() && servers.value().size() <= MAX_SERVERS,
@@ -58,6 +81,7 @@ public record NodeInvitation(
                 InvitationToken.parse(root.child("token").value().asText())
                         .orElseThrow(() -> InvitationJson.malformed(
                                 "token is missing or damaged; the accepted values are 64 hexadecimal digits")),
-                root.child("expires").parsed(InvitationJson::instant, "a time such as 2030-01-31T12:00:00Z"));
+                root.child("expires").parsed(InvitationJson::instant, "a time such as 2030-01-31T12:00:00Z"),
+                root.child("edge").flag());
     }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,6 @@ import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.program.Placement;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.mesh.state.MeshFolder;
-import net.statemesh.mesh.status.MeshControl;
 import net.statemesh.node.preflight.Capabilities;
 import net.statemesh.node.preflight.Check.Verdict;
 import net.statemesh.node.preflight.Kvm;
@@ -44,7 +42,7 @@ import net.statemesh.tower.Operator;
 
 /** Joins this machine with an invitation of format 2. Every step can be repeated, so the same command resumes or repairs a join. */
 public final class EnrolledJoin {
-    private static final Duration MESH_TIMEOUT = Duration.ofSeconds(90);
+
     private static final List<RequiredPackage> PACKAGES = Stream.concat(
                     RequiredPackage.ALL.stream()
                             .filter(each -> !Set.of("busybox-static", "apache2-bin", "docker-registry", "catatonit")
@@ -99,7 +97,7 @@ public final class EnrolledJoin {
                     !settings.cgroupRoot().isEmpty(),
                     Kvm.works());
             services.start(Programs.configure(node, false));
-            awaitMesh();
+            services.awaitMesh(steps);
             steps.done("mesh", "connected as " + state.grant().address());
             services.start(Stream.concat(
                             Programs.configure(node, true).stream(),
@@ -111,12 +109,7 @@ public final class EnrolledJoin {
     }
 
     private ZoneProfile check(EnrollmentClient client) throws IOException {
-        EnrollmentChecks.requireSameZone(invitation, folder);
-        ZoneProfile zone = client.check(new Messages.Check(
-                invitation.node(), invitation.token(), TowerKeys.nodeAddress().orElse("")));
-        if (folder.state().isEmpty() && !Files.exists(Places.MEMBER)) {
-            EnrollmentChecks.requireUnused(zone);
-        }
+        ZoneProfile zone = EnrollmentChecks.run(invitation, folder, client);
         Preflight.run(Places.DATA).stream()
                 .filter(check -> check.verdict() == Verdict.BELOW_MINIMUM)
                 .forEach(check -> steps.warn("machine", MachineFitness.spoken(check)));
@@ -148,6 +141,7 @@ public final class EnrolledJoin {
                 offer,
                 NodeDescription.hardwareLabels(hardware));
         NodeFolder.State state = folder.store(client.enroll(request, nodeKey), Instant.now());
+        EnrollmentChecks.requireSameKind(invitation, state);
         Allocatable granted = state.grant().allocatable();
         steps.done(
                 "enrolled",
@@ -180,21 +174,6 @@ public final class EnrolledJoin {
         return Service.of(NodeServices.KUBELET, "kubelet", command)
                 .reading(config, credentials.config())
                 .withEnvironment("STATEMESH_GRANT", state.grant().id());
-    }
-
-    /** The short timeout reveals a blocked port. A machine that needed long to start the service also gets longer to connect. */
-    private void awaitMesh() throws InterruptedException {
-        MeshControl mesh = new MeshControl(new MeshFolder(Places.MESH));
-        long startNanos = System.nanoTime();
-        steps.await(
-                "mesh",
-                () -> {
-                    services.requireAlive(NodeServices.MESH);
-                    return mesh.responds() ? Optional.empty() : Optional.of("its service has not started yet");
-                },
-                NodeServices.logCommand(NodeServices.MESH));
-        steps.doing("mesh", "connecting to the control machines");
-        mesh.awaitConnected(steps.atMost(MESH_TIMEOUT.plusNanos(2 * (System.nanoTime() - startNanos))));
     }
 
     private void awaitReady() throws InterruptedException {

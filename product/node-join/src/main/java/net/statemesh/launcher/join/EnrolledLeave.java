@@ -12,6 +12,7 @@ import net.statemesh.join.protocol.Messages;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.launcher.program.EdgeMachine;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.mesh.Mesh;
 import net.statemesh.mounts.FilesDriver;
@@ -27,7 +28,8 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
         NodeFolder folder = new NodeFolder(Places.NODE);
         NodeServices services = new NodeServices();
         Optional<NodeFolder.State> state = folder.state();
-        if (state.isPresent() && !Files.exists(DRAINED)) {
+        boolean runsPods = state.filter(each -> each.grant().runsPods()).isPresent();
+        if (runsPods && !Files.exists(DRAINED)) {
             steps.attempt("drain", force, () -> drain(folder));
             if (!membership.rpc().isEmpty() && !membership.operator().isEmpty()) {
                 EarningsNote.save(membership, steps);
@@ -45,7 +47,12 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
         if (state.isPresent()) {
             steps.attempt("zone", force, () -> revoke(folder, state.get()));
         }
-        clean(services, state);
+        if (runsPods || (state.isEmpty() && !Files.exists(Places.EDGE))) {
+            clean(services, state);
+        } else {
+            cleanEdge(services);
+        }
+        forget();
         steps.done("machine", "has left " + membership.zone() + "; its keys stay in " + Places.TOWER);
     }
 
@@ -76,7 +83,6 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
             NetworkService.remove(
                     Places.NETWORK, Places.CNI, Ipv4Range.of(state.get().grant().podRange()));
         }
-        Mesh.remove();
         for (Path folder : List.of(
                 Places.CONTAINERD_STATE,
                 Places.CONTAINERD,
@@ -84,10 +90,22 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
                 Path.of("/var/log/containers"),
                 Places.NETWORK,
                 Places.CNI,
-                Places.MEMBER,
-                Places.MESH)) {
+                Places.MEMBER)) {
             removeFolder(folder);
         }
+    }
+
+    /** The edge service goes first, because it starts the others. */
+    private static void cleanEdge(NodeServices services) throws IOException {
+        services.remove(EdgeMachine.SERVICE);
+        services.removeAll();
+        EdgeMachine.removeTunnel();
+    }
+
+    private static void forget() throws IOException {
+        Mesh.remove();
+        removeFolder(Places.MESH);
+        removeFolder(Places.EDGE);
         Files.deleteIfExists(Places.MEMBERSHIP);
         removeFolder(Places.NODE);
     }

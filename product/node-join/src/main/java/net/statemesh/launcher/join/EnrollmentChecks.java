@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.client.EnrollmentClient;
 import net.statemesh.join.client.LocalRoutes;
 import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -21,6 +23,28 @@ import net.statemesh.node.preflight.Check;
 /** The checks of this machine that precede an enrollment. They change nothing. */
 final class EnrollmentChecks {
     private EnrollmentChecks() {}
+
+    /** Runs all checks, and returns the zone that would admit the machine. */
+    static ZoneProfile run(NodeInvitation invitation, NodeFolder folder, EnrollmentClient client) throws IOException {
+        requireSameZone(invitation, folder);
+        folder.state().ifPresent(state -> requireSameKind(invitation, state));
+        ZoneProfile zone = client.check(new Messages.Check(
+                invitation.node(), invitation.token(), TowerKeys.nodeAddress().orElse("")));
+        if (folder.state().isEmpty() && !Files.exists(Places.MEMBER) && !Files.exists(Places.EDGE)) {
+            requireUnused(zone);
+        }
+        return zone;
+    }
+
+    static void requireSameKind(NodeInvitation invitation, NodeFolder.State state) {
+        if (invitation.edge() == state.grant().runsPods()) {
+            throw EnrollmentErrors.error(
+                    JoinErrors.JOINED_OTHERWISE,
+                    "this machine has enrolled as " + (invitation.edge() ? "a node" : "an edge machine")
+                            + ", and the invitation is not for one.",
+                    "leave first: statemesh node leave --force");
+        }
+    }
 
     /** Fails if the machine belongs to another zone, or has another name in this one. */
     static void requireSameZone(NodeInvitation invitation, NodeFolder folder) throws IOException {
@@ -37,7 +61,7 @@ final class EnrollmentChecks {
         if (ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER))) {
             throw EnrollmentErrors.error(
                     JoinErrors.JOINED_OTHERWISE,
-                    "this is a control machine, and control machines run no pods.",
+                    "this is a control machine, which cannot also be a node or an edge machine.",
                     "run the command on another machine");
         }
     }

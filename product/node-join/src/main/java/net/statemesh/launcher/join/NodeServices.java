@@ -3,14 +3,18 @@ package net.statemesh.launcher.join;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.service.Services;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.mesh.state.MeshFolder;
+import net.statemesh.mesh.status.MeshControl;
 
 /** Starts, watches and removes the host services of an enrolled machine. */
 final class NodeServices {
@@ -20,6 +24,7 @@ final class NodeServices {
 
     static final String KUBELET = "kubelet";
 
+    private static final Duration MESH_TIMEOUT = Duration.ofSeconds(90);
     private static final int MAX_RESTARTS = 4;
     private static final int LOG_LINES = 12;
 
@@ -67,5 +72,20 @@ final class NodeServices {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The short timeout reveals a blocked port. A machine that needed long to start the service also gets longer to connect. */
+    void awaitMesh(Steps steps) throws InterruptedException {
+        MeshControl mesh = new MeshControl(new MeshFolder(Places.MESH));
+        long startNanos = System.nanoTime();
+        steps.await(
+                "mesh",
+                () -> {
+                    requireAlive(MESH);
+                    return mesh.responds() ? Optional.empty() : Optional.of("its service has not started yet");
+                },
+                logCommand(MESH));
+        steps.doing("mesh", "connecting to the control machines");
+        mesh.awaitConnected(steps.atMost(MESH_TIMEOUT.plusNanos(2 * (System.nanoTime() - startNanos))));
     }
 }

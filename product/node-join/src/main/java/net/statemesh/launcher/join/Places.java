@@ -4,6 +4,7 @@ package net.statemesh.launcher.join;
 import java.nio.file.Path;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.launcher.program.EdgeMachine;
 
 /** Where a node keeps what. The units and scripts in product/packages name the same places. */
 public final class Places {
@@ -21,6 +22,7 @@ public final class Places {
     // The remaining folders are those of an enrolled machine.
     static final Path NODE = NodePaths.MACHINE.node().path();
     static final Path MESH = NodePaths.MACHINE.mesh();
+    static final Path EDGE = EdgeMachine.folder(NodePaths.MACHINE);
     static final Path MEMBER = NodePaths.MACHINE.member();
     static final Path NETWORK = NodePaths.MACHINE.network();
     static final Path CNI = NodePaths.MACHINE.cni();
