@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param acmeContact the email address of the zone's ACME accounts
  * @param acmeProfile the certificate profile to request, such as {@code shortlived}; defaults to the CA's
  * @param trustedProxies address ranges of CDNs and HTTP proxies whose X-Forwarded-For header names the client
+ * @param tcpPorts the range {@code FIRST-LAST} from which RawTCP entrypoints get ports
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -49,11 +50,12 @@ public record EdgeSettings(
         List<String> proxyFrom,
         String acmeContact,
         String acmeProfile,
-        List<String> trustedProxies) {
-    /** The size limit of {@code udpPorts}. On Kubernetes, each port needs an entry in the router pod's spec. */
+        List<String> trustedProxies,
+        String tcpPorts) {
+    /** The size limit of a port range. On Kubernetes, each port needs an entry in the router pod's spec. */
     public static final int MAX_UDP_PORTS = 1000;
 
-    /** The lowest port that {@code udpPorts} may include. Lower ports are reserved for the routers. */
+    /** The lowest port that a range may include. Lower ports are reserved for the routers. */
     public static final int FIRST_FREE_PORT = 10_000;
 
     private static final int MAX_PORT = 65_535;
@@ -62,7 +64,8 @@ public record EdgeSettings(
     public static final EdgeSettings NONE = from(Map.of());
 
     public EdgeSettings {
-        udpPorts = Objects.requireNonNullElse(udpPorts, "");
+        udpPorts = checkedRange("udpPorts", udpPorts);
+        tcpPorts = checkedRange("tcpPorts", tcpPorts);
         acmeRoots = Objects.requireNonNullElse(acmeRoots, "");
         resolver = Objects.requireNonNullElse(resolver, "");
         addresses = checked("addresses", addresses, "IP addresses", EdgeSettings::isAddress);
@@ -80,10 +83,6 @@ public record EdgeSettings(
                 trustedProxies,
                 "addresses or ranges",
                 range -> AddressRange.parse(range).isPresent());
-        require(
-                udpPorts.isEmpty() || !ports(udpPorts).isEmpty(),
-                "udpPorts must be a range like 20000-20099, from " + FIRST_FREE_PORT + " up, with " + MAX_UDP_PORTS
-                        + " ports at most: " + udpPorts);
         require(dnsPort >= 0 && dnsPort <= MAX_PORT, "dnsPort must be from 1 to 65535, or 0 for none: " + dnsPort);
         require(
                 resolver.isEmpty()
@@ -102,6 +101,36 @@ public record EdgeSettings(
         require(
                 acmeProfile.matches("[-.\\w]{0,64}"),
                 "acmeProfile must be a profile name, like shortlived: " + acmeProfile);
+    }
+
+    /** Settings without TCP ports. */
+    public EdgeSettings(
+            String udpPorts,
+            int dnsPort,
+            List<String> addresses,
+            List<String> nameServers,
+            List<String> acme,
+            String acmeRoots,
+            List<String> caa,
+            String resolver,
+            List<String> proxyFrom,
+            String acmeContact,
+            String acmeProfile,
+            List<String> trustedProxies) {
+        this(
+                udpPorts,
+                dnsPort,
+                addresses,
+                nameServers,
+                acme,
+                acmeRoots,
+                caa,
+                resolver,
+                proxyFrom,
+                acmeContact,
+                acmeProfile,
+                trustedProxies,
+                "");
     }
 
     /** Settings without an ACME contact, an ACME profile or trusted proxies. */
@@ -134,7 +163,8 @@ public record EdgeSettings(
                 items(data, "proxyFrom"),
                 data.getOrDefault("acmeContact", ""),
                 data.getOrDefault("acmeProfile", ""),
-                items(data, "trustedProxies"));
+                items(data, "trustedProxies"),
+                data.getOrDefault("tcpPorts", ""));
     }
 
     /** Returns the ConfigMap data, omitting unset values. */
@@ -152,6 +182,7 @@ public record EdgeSettings(
         data.put("acmeContact", acmeContact);
         data.put("acmeProfile", acmeProfile);
         data.put("trustedProxies", String.join(",", trustedProxies));
+        data.put("tcpPorts", tcpPorts);
         data.values().removeIf(String::isEmpty);
         return data;
     }
@@ -160,8 +191,21 @@ public record EdgeSettings(
         return ports(udpPorts);
     }
 
+    public List<Integer> everyTcpPort() {
+        return ports(tcpPorts);
+    }
+
     public List<String> nameServerAddresses() {
         return nameServers.isEmpty() ? addresses : nameServers;
+    }
+
+    private static String checkedRange(String key, @Nullable String given) {
+        String range = Objects.requireNonNullElse(given, "");
+        require(
+                range.isEmpty() || !ports(range).isEmpty(),
+                key + " must be a range like 20000-20099, from " + FIRST_FREE_PORT + " up, with " + MAX_UDP_PORTS
+                        + " ports at most: " + range);
+        return range;
     }
 
     private static List<Integer> ports(String range) {

@@ -13,6 +13,8 @@ public final class SystemNames {
     public static final String TRAFFIC_CONFIG_MAP = "traffic";
     /** ConfigMap with the project that holds each UDP port, or held it within the last day. */
     public static final String UDP_PORTS_CONFIG_MAP = "udp-ports";
+    /** The same for TCP ports. */
+    public static final String TCP_PORTS_CONFIG_MAP = "tcp-ports";
     /** Secret with the root key from which the keys for nodes' heartbeats are derived. Only the master uses it. */
     public static final String HEALTH_SECRET = "health";
     /** {@code spec.schedulerName} of the pods of applications and runs. Pods of workloads keep their template's. */

@@ -21,7 +21,7 @@ import net.statemesh.zone.plan.application.UdpPortUse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A zone with one UDP port. */
+/** A zone with one UDP port and one TCP port. */
 class MasterUdpTest extends MasterFixture {
     private void deployGame(String where, int replicas) {
         Entrypoint udp =
@@ -53,12 +53,43 @@ class MasterUdpTest extends MasterFixture {
                 was.registry(),
                 "",
                 "",
-                EdgeSettings.from(Map.of("udpPorts", port + "-" + port))));
+                EdgeSettings.from(Map.of("udpPorts", port + "-" + port, "tcpPorts", port + "-" + port))));
     }
 
     @AfterEach
     void leaveNobodyWhoWantsAPort() {
         zone.admin().resources(Application.class).inAnyNamespace().delete();
+    }
+
+    @Test
+    void tcpPortIsAllocatedAndQuarantinedApartFromTheUdpPortWithItsNumber() {
+        open(20_002);
+        String other = project + "-other";
+        zone.addProject(other, ProjectSpec.ownedBy("bob"));
+        ApplicationSpec mail = ApplicationSpec.of(ContainerSpec.of("mail", "mail:1")
+                        .withPorts(List.of(new PortSpec(null, 25, PortSpec.Protocol.TCP))))
+                .entrypoints(List.of(new Entrypoint(
+                        null, "/", Entrypoint.PathType.PREFIX, 25, Entrypoint.Protocol.RAWTCP, null, null)))
+                .drainSeconds(1)
+                .build();
+        zone.deploy(other, "mail", mail);
+        await().untilAsserted(
+                        () -> assertThat(zone.application(other, "mail").state().urls())
+                                .singleElement()
+                                .asString()
+                                .matches("tcp://mail-.*:20002"));
+
+        zone.admin().resource(zone.application(other, "mail")).delete();
+        zone.deploy(project, "mail", mail);
+        deployGame(project, 0);
+
+        awaitPort(20_002);
+        await().untilAsserted(() -> assertThat(
+                        condition(project, "mail", ConditionTypes.ACCEPTED).message())
+                .contains("TCP 25", "--tcp-ports"));
+        zone.deploy(other, "again", mail);
+        await().untilAsserted(() ->
+                assertThat(zone.application(other, "again").state().tcpPorts()).containsEntry("25", 20_002));
     }
 
     @Test

@@ -29,7 +29,7 @@ final class RouteFlags {
             names = "--protocol",
             paramLabel = "PROTOCOL",
             description =
-                    "Protocol of the entrypoints: http, tcp (the router terminates TLS), passthrough (the replica terminates TLS) or udp.")
+                    "Protocol of the entrypoints: http, tcp (the router terminates TLS), passthrough (the replica terminates TLS), rawtcp (a TCP port of its own, for protocols without SNI) or udp.")
     Entrypoint.@Nullable Protocol protocol;
 
     @Option(

@@ -32,7 +32,7 @@ final class AccessFlags {
             names = "--port",
             paramLabel = "[HOST:]PORT[/PROTOCOL]",
             description =
-                    "Publish a guest port with http (default), tcp, passthrough or udp. A host name serves only one port, so further ones need a HOST. Repeatable.")
+                    "Publish a guest port with http (default), tcp, passthrough, udp or rawtcp. The first three are routed by host name, so further ports of those need a HOST. Repeatable.")
     private List<String> publicPorts = new ArrayList<>();
 
     @Option(
@@ -57,7 +57,9 @@ final class AccessFlags {
         // In Docker's form 8080:80, the first number is not a host name.
         boolean hasHost = colon > 0 && !typed.substring(0, colon).matches("[\\d.]+");
         ObjectNode entrypoint = port(
-                "--port", hasHost ? typed.substring(colon + 1) : typed, List.of("HTTP", "TCP", "Passthrough", "UDP"));
+                "--port",
+                hasHost ? typed.substring(colon + 1) : typed,
+                List.of("HTTP", "TCP", "Passthrough", "UDP", "RawTCP"));
         return hasHost ? entrypoint.put("host", typed.substring(0, colon)) : entrypoint;
     }
 

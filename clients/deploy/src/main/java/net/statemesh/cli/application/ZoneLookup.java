@@ -37,7 +37,11 @@ public final class ZoneLookup {
                     data.path("registry").asText(),
                     "",
                     "",
-                    EdgeSettings.from(Map.of("udpPorts", data.path("udpPorts").asText())));
+                    EdgeSettings.from(Map.of(
+                            "udpPorts",
+                            data.path("udpPorts").asText(),
+                            "tcpPorts",
+                            data.path("tcpPorts").asText())));
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     ClientErrors.SERVER,

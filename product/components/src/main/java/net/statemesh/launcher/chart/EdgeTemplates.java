@@ -14,6 +14,8 @@ final class EdgeTemplates {
             # Public access to the zone. These optional values match the flags of `statemesh zone install`.
             # Ports for UDP entrypoints, FIRST-LAST.
             udpPorts: ""
+            # Ports for RawTCP entrypoints, FIRST-LAST. Use other numbers than for UDP, because Helm merges equal ones.
+            tcpPorts: ""
             # Port on which routers serve the zone's DNS records. 0 disables the name server.
             dnsPort: 0
             # IP addresses of the routers, and of the zone's name servers.
@@ -69,14 +71,16 @@ final class EdgeTemplates {
             %1$s- {containerPort: %2$d, hostPort: {{ . }}, protocol: UDP}
             %1$s- {containerPort: %3$d, hostPort: {{ . }}, protocol: TCP}
             {{- end }}
-            {{- with .Values.udpPorts }}
+            {{- range $protocol := list "udp" "tcp" }}
+            {{- with index $.Values (print $protocol "Ports") }}
             {{- $ends := splitList "-" (toString .) }}
             {{- $ports := untilStep (atoi (first $ends)) (atoi (last $ends) | add1 | int) 1 }}
             {{- if or (ne (len $ends) 2) (not $ports) (gt (len $ports) %4$d) (lt (atoi (first $ends)) %5$d) (gt (atoi (last $ends)) 65535) }}
-            {{- fail (print "udpPorts must be a range like 20000-20099, from %5$d up, with %4$d ports at most: " .) }}
+            {{- fail (print $protocol "Ports must be a range like 20000-20099, from %5$d up, with %4$d ports at most: " .) }}
             {{- end }}
             {{- range $ports }}
-            %1$s- {containerPort: {{ . }}, hostPort: {{ . }}, protocol: UDP}
+            %1$s- {containerPort: {{ . }}, hostPort: {{ . }}, protocol: {{ upper $protocol }} }
+            {{- end }}
             {{- end }}
             {{- end }}
             """.formatted(

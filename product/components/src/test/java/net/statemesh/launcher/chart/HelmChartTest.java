@@ -38,6 +38,7 @@ class HelmChartTest {
     private static final String IMAGE = "registry.example.net:5000/statemesh/zone:1";
     private static final String PUBLIC = """
             udpPorts: 20000-20002
+            tcpPorts: 22000-22001
             dnsPort: 53
             addresses: [192.0.2.1, 192.0.2.2]
             nameServers: 192.0.2.53
@@ -142,6 +143,7 @@ class HelmChartTest {
     @ParameterizedTest
     @CsvSource({
         "udpPorts,20000,must be a range",
+        "tcpPorts,22000,tcpPorts must be a range",
         "udpPorts,20009-20000,must be a range",
         "udpPorts,20000-29999,must be a range",
         "udpPorts,9999-10001,must be a range",

@@ -12,7 +12,8 @@ public record EdgeFile(ZoneFolder folder) {
     /** The zones of one machine have a hundred each, from here on. */
     private static final int FIRST_UDP_PORT = 20_000;
 
-    private static final int UDP_PORTS = 100;
+    private static final int FIRST_TCP_PORT = 22_000;
+    private static final int PORTS_PER_ZONE = 100;
 
     private Path file() {
         return folder.root().resolve("edge.json");
@@ -33,8 +34,19 @@ public record EdgeFile(ZoneFolder folder) {
 
     /** With the ports of a zone that was given none; {@code zoneNumber} counts the zones of this machine from 0. */
     public EdgeSettings inForce(int zoneNumber) throws IOException {
-        int first = FIRST_UDP_PORT + zoneNumber * UDP_PORTS;
-        EdgeSettings told = changed(Map.of());
-        return told.udpPorts().isEmpty() ? changed(Map.of("udpPorts", first + "-" + (first + UDP_PORTS - 1))) : told;
+        Map<String, String> data = changed(Map.of()).toData();
+        data.putIfAbsent("udpPorts", range(FIRST_UDP_PORT, zoneNumber, PORTS_PER_ZONE));
+        data.putIfAbsent("tcpPorts", tcpPorts(zoneNumber, PORTS_PER_ZONE));
+        return EdgeSettings.from(data);
+    }
+
+    /** Returns the first {@code count} of a zone's default TCP ports as a range. */
+    public static String tcpPorts(int zoneNumber, int count) {
+        return range(FIRST_TCP_PORT, zoneNumber, count);
+    }
+
+    private static String range(int base, int zoneNumber, int count) {
+        int first = base + zoneNumber * PORTS_PER_ZONE;
+        return first + "-" + (first + count - 1);
     }
 }

@@ -20,6 +20,14 @@ final class EdgeOptions {
     }
 
     @Option(
+            names = "--tcp-ports",
+            paramLabel = "FIRST-LAST",
+            description = "Port range from which RawTCP entrypoints are allocated.")
+    void tcpPorts(String range) {
+        given.put("tcpPorts", range);
+    }
+
+    @Option(
             names = "--dns-port",
             paramLabel = "PORT",
             description = "Port on which routers serve the zone's DNS records. Public resolvers use port 53.")

@@ -56,7 +56,10 @@ public record ApplicationStatus(
 
         @JsonPropertyDescription("Number of replicas that the spend limit has admitted. Absent without a limit.")
         @Nullable
-        Integer admittedReplicas) {
+        Integer admittedReplicas,
+
+        @JsonPropertyDescription("The public port of each RawTCP entrypoint, keyed by its container port.")
+        Map<String, Integer> tcpPorts) {
     /** Keeps the object small when an application has many replicas. */
     public static final int MAX_REPLICA_STATUSES = 100;
 
@@ -73,6 +76,47 @@ public record ApplicationStatus(
         replicaStatuses = Absent.list(replicaStatuses);
         conditions = Absent.list(conditions);
         udpPorts = Absent.map(udpPorts);
+        tcpPorts = Absent.map(tcpPorts);
+    }
+
+    /** A status without TCP ports. */
+    public ApplicationStatus(
+            @Nullable Phase phase,
+            @Nullable String id,
+            Long observedGeneration,
+            @Nullable String revision,
+            @Nullable CurrentRelease release,
+            Integer replicas,
+            Integer readyReplicas,
+            Integer updatedReplicas,
+            @Nullable String selector,
+            List<String> hosts,
+            List<String> urls,
+            List<ReplicaStatus> replicaStatuses,
+            List<Condition> conditions,
+            @Nullable Autoscaled autoscaled,
+            Map<String, Integer> udpPorts,
+            @Nullable Integer canaryPercent,
+            @Nullable Integer admittedReplicas) {
+        this(
+                phase,
+                id,
+                observedGeneration,
+                revision,
+                release,
+                replicas,
+                readyReplicas,
+                updatedReplicas,
+                selector,
+                hosts,
+                urls,
+                replicaStatuses,
+                conditions,
+                autoscaled,
+                udpPorts,
+                canaryPercent,
+                admittedReplicas,
+                Map.of());
     }
 
     /** A status in a project without a spend limit. */
@@ -187,19 +231,30 @@ public record ApplicationStatus(
     }
 
     public ApplicationStatus withAutoscaled(@Nullable Autoscaled decision) {
-        return with(decision, udpPorts, admittedReplicas);
+        return with(decision, udpPorts, tcpPorts, admittedReplicas);
     }
 
     public ApplicationStatus withUdpPorts(Map<String, Integer> allotted) {
-        return with(autoscaled, allotted, admittedReplicas);
+        return with(autoscaled, allotted, tcpPorts, admittedReplicas);
+    }
+
+    public ApplicationStatus withTcpPorts(Map<String, Integer> allotted) {
+        return with(autoscaled, udpPorts, allotted, admittedReplicas);
+    }
+
+    public boolean holdsPorts() {
+        return !udpPorts.isEmpty() || !tcpPorts.isEmpty();
     }
 
     public ApplicationStatus withAdmittedReplicas(@Nullable Integer admitted) {
-        return with(autoscaled, udpPorts, admitted);
+        return with(autoscaled, udpPorts, tcpPorts, admitted);
     }
 
     private ApplicationStatus with(
-            @Nullable Autoscaled decision, Map<String, Integer> allotted, @Nullable Integer admitted) {
+            @Nullable Autoscaled decision,
+            Map<String, Integer> udp,
+            Map<String, Integer> tcp,
+            @Nullable Integer admitted) {
         return new ApplicationStatus(
                 phase,
                 id,
@@ -215,9 +270,10 @@ public record ApplicationStatus(
                 replicaStatuses,
                 conditions,
                 decision,
-                allotted,
+                udp,
                 canaryPercent,
-                admitted);
+                admitted,
+                tcp);
     }
 
     public Optional<Condition> condition(String type) {

@@ -41,7 +41,7 @@ public record Entrypoint(
         Integer port,
 
         @JsonPropertyDescription(
-                "HTTP (default), TCP (routed by SNI; the router terminates TLS), Passthrough (the replica terminates TLS) or UDP (on a port that the zone allocates).")
+                "HTTP (default), TCP (routed by SNI; the router terminates TLS), Passthrough (the replica terminates TLS), or RawTCP or UDP (each on a port that the zone allocates).")
         @Nullable
         Protocol protocol,
 
@@ -79,7 +79,7 @@ public record Entrypoint(
 
     /** Whether both would receive the same traffic within one application. */
     public boolean collidesWith(Entrypoint other) {
-        if (speaks() == Protocol.UDP || other.speaks() == Protocol.UDP) {
+        if (speaks().hasOwnPort() || other.speaks().hasOwnPort()) {
             return speaks() == other.speaks() && Objects.equals(port, other.port);
         }
         boolean havePaths = speaks() == Protocol.HTTP && other.speaks() == Protocol.HTTP;
@@ -106,7 +106,14 @@ public record Entrypoint(
         TCP,
         @JsonProperty("Passthrough")
         PASSTHROUGH,
-        UDP;
+        UDP,
+        @JsonProperty("RawTCP")
+        RAWTCP;
+
+        /** Whether it is routed by a port from a {@link PortPool} instead of by name. */
+        public boolean hasOwnPort() {
+            return PortPool.of(this).isPresent();
+        }
 
         public PortSpec.Protocol transport() {
             return this == UDP ? PortSpec.Protocol.UDP : PortSpec.Protocol.TCP;
@@ -114,7 +121,11 @@ public record Entrypoint(
 
         /** The spelling in manifests. */
         public String word() {
-            return this == PASSTHROUGH ? "Passthrough" : name();
+            return switch (this) {
+                case PASSTHROUGH -> "Passthrough";
+                case RAWTCP -> "RawTCP";
+                case HTTP, TCP, UDP -> name();
+            };
         }
     }
 

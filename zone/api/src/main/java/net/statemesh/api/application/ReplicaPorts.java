@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The ports and entrypoints that a replica was created with, stored as JSON in the pod annotation
  * {@link net.statemesh.api.Annotations#PORTS}. Routers use it to reach old and new replicas on their own ports during a
- * rollout. It omits rules and UDP.
+ * rollout. It omits rules, UDP and RawTCP.
  *
  * @param declared the containers' TCP ports
  */
@@ -32,7 +32,7 @@ public record ReplicaPorts(List<Integer> declared, List<Entrypoint> entrypoints)
         return new ReplicaPorts(
                 declared,
                 spec.entrypoints().stream()
-                        .filter(entrypoint -> entrypoint.speaks() != Entrypoint.Protocol.UDP)
+                        .filter(entrypoint -> !entrypoint.speaks().hasOwnPort())
                         .map(entrypoint -> entrypoint.withRules(null))
                         .toList());
     }

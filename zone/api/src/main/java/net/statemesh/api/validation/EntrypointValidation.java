@@ -9,6 +9,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.route.RulesJson;
 
@@ -75,6 +76,7 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
         Entrypoint.Protocol protocol = entrypoint.speaks();
         boolean isHttp = protocol == Entrypoint.Protocol.HTTP;
         boolean isUdp = protocol == Entrypoint.Protocol.UDP;
+        boolean ownPort = protocol.hasOwnPort();
         violations.require(
                 isHttp || entrypoint.path().equals("/"),
                 field + ".path",
@@ -87,20 +89,25 @@ record EntrypointValidation(Violations violations, ApplicationSpec spec, ZoneSet
                 entrypoint.proxyProtocol(),
                 isHttp ? "none: over HTTP, replicas get X-Forwarded-For" : "V2: only that version supports UDP");
         violations.require(
-                !isUdp || entrypoint.host() == null, field + ".host", entrypoint.host(), "none: UDP is routed by port");
-        violations.require(
-                !isUdp || !zone.edge().udpPorts().isEmpty(),
-                field + ".protocol",
-                protocol.word(),
-                "another one: this zone has no UDP ports; its administrator can add them with --udp-ports");
+                !ownPort || entrypoint.host() == null,
+                field + ".host",
+                entrypoint.host(),
+                "none: " + protocol.word() + " is routed by port");
+        PortPool.of(protocol)
+                .ifPresent(pool -> violations.require(
+                        !pool.range(zone.edge()).isEmpty(),
+                        field + ".protocol",
+                        protocol.word(),
+                        "another one: this zone has no " + pool + " ports; its administrator can add them with "
+                                + pool.flag()));
         violations.require(
                 earlier.stream()
                         .filter(other -> !isHttp || other.speaks() != protocol)
                         .noneMatch(entrypoint::collidesWith),
-                field + (isUdp ? ".port" : ".host"),
-                isUdp ? entrypoint.port() : entrypoint.host(),
-                isUdp
-                        ? "a port that no other entrypoint has for UDP"
+                field + (ownPort ? ".port" : ".host"),
+                ownPort ? entrypoint.port() : entrypoint.host(),
+                ownPort
+                        ? "a port that no other entrypoint has for " + protocol.word()
                         : "a host of its own, such as db." + Hostnames.suffix(zone)
                                 + ": a name serves HTTP or one TCP port");
     }

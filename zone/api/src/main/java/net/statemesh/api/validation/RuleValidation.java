@@ -82,7 +82,7 @@ public final class RuleValidation {
                     || switch (protocol) {
                         case HTTP -> !name.equals("maxAmplification");
                         case TCP -> name.equals("clientAuthority");
-                        case PASSTHROUGH -> false;
+                        case PASSTHROUGH, RAWTCP -> false;
                         case UDP -> name.equals("maxAmplification");
                     };
             violations.require(fits, field, name, "a rule that works with the protocol " + protocol.word());

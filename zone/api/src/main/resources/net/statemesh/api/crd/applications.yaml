@@ -549,11 +549,12 @@ spec:
                       type: "integer"
                     protocol:
                       description: "HTTP (default), TCP (routed by SNI; the router\
-                        \ terminates TLS), Passthrough (the replica terminates TLS)\
-                        \ or UDP (on a port that the zone allocates)."
+                        \ terminates TLS), Passthrough (the replica terminates TLS),\
+                        \ or RawTCP or UDP (each on a port that the zone allocates)."
                       enum:
                       - "HTTP"
                       - "Passthrough"
+                      - "RawTCP"
                       - "TCP"
                       - "UDP"
                       type: "string"
@@ -1683,6 +1684,12 @@ spec:
                 type: "string"
               selector:
                 type: "string"
+              tcpPorts:
+                additionalProperties:
+                  type: "integer"
+                description: "The public port of each RawTCP entrypoint, keyed by\
+                  \ its container port."
+                type: "object"
               udpPorts:
                 additionalProperties:
                   type: "integer"

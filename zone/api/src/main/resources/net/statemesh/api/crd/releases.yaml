@@ -558,10 +558,12 @@ spec:
                         protocol:
                           description: "HTTP (default), TCP (routed by SNI; the router\
                             \ terminates TLS), Passthrough (the replica terminates\
-                            \ TLS) or UDP (on a port that the zone allocates)."
+                            \ TLS), or RawTCP or UDP (each on a port that the zone\
+                            \ allocates)."
                           enum:
                           - "HTTP"
                           - "Passthrough"
+                          - "RawTCP"
                           - "TCP"
                           - "UDP"
                           type: "string"

@@ -79,6 +79,17 @@ class EntrypointValidationTest {
     }
 
     @Test
+    void rawTcpNeedsTcpPortsAndTakesNoHost() {
+        assertThat(complaints(
+                        Entrypoint.toPort(80), of(null, Entrypoint.Protocol.UDP), of(null, Entrypoint.Protocol.RAWTCP)))
+                .singleElement()
+                .asString()
+                .contains("'RawTCP'", "no TCP ports", "--tcp-ports");
+        assertThat(complaints(of("db.z.example.net", Entrypoint.Protocol.RAWTCP)))
+                .anyMatch(sentence -> sentence.contains("RawTCP is routed by port"));
+    }
+
+    @Test
     void guardThatTheProtocolCannotKeepIsRefused() {
         assertThat(complaints(
                         of(null, Entrypoint.Protocol.PASSTHROUGH).withRules(RulesJson.read("{maintenance: true}"))))

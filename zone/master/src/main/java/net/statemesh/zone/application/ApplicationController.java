@@ -18,10 +18,12 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
@@ -47,7 +49,7 @@ import net.statemesh.zone.plan.application.ApplicationPlanner;
 import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
-import net.statemesh.zone.plan.application.UdpPorts;
+import net.statemesh.zone.plan.application.PortAllocation;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
@@ -56,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reconciles each Application's releases, pods, scheduled runs and status with its spec.
  *
- * <p>A reconciliation first assigns a missing ID, UDP ports or the replicas that the spend limit admits, each in a
+ * <p>A reconciliation first assigns a missing ID, public ports or the replicas that the spend limit admits, each in a
  * status write of its own that triggers the next reconciliation. It then builds an {@link Observation}, gets a
  * {@link Plan} from the pure {@link ApplicationPlanner}, and applies it in order: releases, volumes and files, pods,
  * runs, status. A rollback restores the spec and ends the pass. Pod creation can be deferred by {@link Replacements},
@@ -66,7 +68,7 @@ import org.jspecify.annotations.Nullable;
  * deletions carry a resource version, and a conflict requeues the application.
  *
  * <p>Four workers share a queue that gives each application to one worker at a time. Applications with a custom host or
- * a UDP port are also serialized by one lock, so that two of them cannot both find a host or port free.
+ * a public port are also serialized by one lock, so that two of them cannot both find a host or port free.
  */
 public final class ApplicationController implements AutoCloseable {
     private static final int WORKERS = 4;
@@ -90,7 +92,7 @@ public final class ApplicationController implements AutoCloseable {
     private final Refusals refusals = new Refusals(System::nanoTime, new Backoff(Refusals.PAUSE, Refusals.PAUSE));
     private final WrittenApplications written = new WrittenApplications();
     private final ReentrantLock hostGrants = new ReentrantLock();
-    private final UdpPortLedger udpPorts;
+    private final PortLedger portLedger;
     private final WorkQueue<ObjectKey> queue;
     private final Replacements replacements;
     private final Workers<ObjectKey> workers;
@@ -175,7 +177,7 @@ public final class ApplicationController implements AutoCloseable {
         this.actions = new ReplicaActions(client, events, clock);
         this.mounts = new MountWriter(client, events);
         this.admission = new AdmittedReplicas(cache, pods, written, events);
-        this.udpPorts = new UdpPortLedger(client);
+        this.portLedger = new PortLedger(client);
         this.releases = new WrittenReleases(cache);
         this.releaseActions = new ReleaseActions(client, events, releases);
         this.replacements = replacements;
@@ -202,9 +204,9 @@ public final class ApplicationController implements AutoCloseable {
             written.forget(key);
             releases.forget(key);
             replacements.forget(key);
-            if (!zone.get().edge().udpPorts().isEmpty()) {
-                recordUdpPorts();
-            }
+            Stream.of(PortPool.values())
+                    .filter(pool -> !pool.range(zone.get().edge()).isEmpty())
+                    .forEach(this::recordPorts);
             return;
         }
         ApplicationStatus status = application.getStatus();
@@ -213,15 +215,17 @@ public final class ApplicationController implements AutoCloseable {
             return;
         }
         List<Entrypoint> entrypoints = application.getSpec().entrypoints();
-        boolean usesPorts = !status.udpPorts().isEmpty()
-                || entrypoints.stream().anyMatch(entrypoint -> entrypoint.speaks() == Entrypoint.Protocol.UDP);
-        if (!usesPorts && entrypoints.stream().allMatch(entrypoint -> entrypoint.host() == null)) {
+        List<PortPool> pools = Stream.of(PortPool.values())
+                .filter(pool -> !pool.held(status).isEmpty()
+                        || !pool.wanted(application.getSpec()).isEmpty())
+                .toList();
+        if (pools.isEmpty() && entrypoints.stream().allMatch(entrypoint -> entrypoint.host() == null)) {
             planAndApply(key, application, status, status.id());
             return;
         }
         hostGrants.lock();
         try {
-            if (!usesPorts || ensureUdpPorts(key, application, status)) {
+            if (pools.stream().allMatch(pool -> ensurePorts(pool, key, application, status))) {
                 planAndApply(key, application, status, status.id());
             }
         } finally {
@@ -229,28 +233,30 @@ public final class ApplicationController implements AutoCloseable {
         }
     }
 
-    /** Returns whether the status has the right UDP ports. If not, writes them, which requeues the application. */
-    private boolean ensureUdpPorts(ObjectKey key, Application application, ApplicationStatus status) {
+    /** Returns whether the status has the right ports. If not, writes them, which requeues the application. */
+    private boolean ensurePorts(PortPool pool, ObjectKey key, Application application, ApplicationStatus status) {
         ZoneSettings settings = zone.get();
-        List<Application> all = written.holdingUdpPorts(cache);
-        Map<Integer, Instant> closed = udpPorts.update(all, clock.instant()).closedTo(key.namespace());
-        Map<String, Integer> ports = UdpPorts.allot(application, all, settings, closed.keySet());
-        if (!ports.equals(status.udpPorts())) {
-            writeStatus(application, status.withUdpPorts(ports));
-            recordUdpPorts();
+        List<Application> all = written.holdingPorts(cache);
+        PortAllocation allocation = new PortAllocation(pool);
+        Map<Integer, Instant> closed =
+                portLedger.update(pool, all, clock.instant()).closedTo(key.namespace());
+        Map<String, Integer> ports = allocation.allot(application, all, settings, closed.keySet());
+        if (!ports.equals(pool.held(status))) {
+            writeStatus(application, pool.grant(status, ports));
+            recordPorts(pool);
             return false;
         }
         if (!closed.isEmpty()
-                && UdpPorts.missing(application, settings).findAny().isPresent()) {
+                && allocation.missing(application, settings).findAny().isPresent()) {
             queue.addAfter(key, Duration.between(clock.instant(), Collections.min(closed.values())));
         }
         return true;
     }
 
-    private void recordUdpPorts() {
+    private void recordPorts(PortPool pool) {
         hostGrants.lock();
         try {
-            udpPorts.update(written.holdingUdpPorts(cache), clock.instant());
+            portLedger.update(pool, written.holdingPorts(cache), clock.instant());
         } finally {
             hostGrants.unlock();
         }
@@ -348,7 +354,9 @@ public final class ApplicationController implements AutoCloseable {
             violations.addAll(KubeletValidation.check(application.getSpec()));
             violations.addAll(PodAnnotations.check(application.getSpec()));
         }
-        UdpPorts.missing(application, zone.get()).forEach(violations::add);
+        for (PortPool pool : PortPool.values()) {
+            new PortAllocation(pool).missing(application, zone.get()).forEach(violations::add);
+        }
         claims.outsideQuota(
                         project == null ? null : project.quota(),
                         cache.fileSystemsOfProject(application.getMetadata().getNamespace()))

@@ -60,6 +60,7 @@ public final class ApplicationTriggers {
         if (before != null
                 && !(entrypoints(before).equals(entrypoints(after))
                         && hosts(before).equals(hosts(after))
+                        && before.state().tcpPorts().equals(after.state().tcpPorts())
                         && before.state().udpPorts().equals(after.state().udpPorts()))) {
             addWaiting(after);
             Stream.concat(hosts(before).stream(), hosts(after).stream())

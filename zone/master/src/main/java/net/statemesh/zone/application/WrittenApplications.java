@@ -20,17 +20,17 @@ import net.statemesh.zone.cache.ZoneCache;
 final class WrittenApplications {
     private final Map<ObjectKey, Application> written = new ConcurrentHashMap<>();
 
-    /** The applications whose last written status has a UDP port. */
-    private final Set<ObjectKey> holdsUdpPorts = ConcurrentHashMap.newKeySet();
+    /** The applications whose last written status has a public port. */
+    private final Set<ObjectKey> holdsPorts = ConcurrentHashMap.newKeySet();
 
     /** Records the API server's response to a write. */
     void wrote(Application application) {
         ObjectKey key = ObjectKey.of(application);
         written.put(key, application);
-        if (application.getStatus().udpPorts().isEmpty()) {
-            holdsUdpPorts.remove(key);
+        if (!application.getStatus().holdsPorts()) {
+            holdsPorts.remove(key);
         } else {
-            holdsUdpPorts.add(key);
+            holdsPorts.add(key);
         }
     }
 
@@ -39,10 +39,10 @@ final class WrittenApplications {
         return cached.stream().map(this::newer).toList();
     }
 
-    /** The applications that may hold a UDP port, including those whose grant the cache does not show yet. */
-    List<Application> holdingUdpPorts(ZoneCache cache) {
-        Set<ObjectKey> keys = new HashSet<>(holdsUdpPorts);
-        cache.applicationIndex().holdingUdpPorts().forEach(holder -> keys.add(ObjectKey.of(holder)));
+    /** The applications that may hold a public port, including those whose grant the cache does not show yet. */
+    List<Application> holdingPorts(ZoneCache cache) {
+        Set<ObjectKey> keys = new HashSet<>(holdsPorts);
+        cache.applicationIndex().holdingPorts().forEach(holder -> keys.add(ObjectKey.of(holder)));
         return keys.stream()
                 .map(key -> cache.applications().getIndexer().getByKey(key.toString()))
                 .filter(Objects::nonNull)
@@ -67,6 +67,6 @@ final class WrittenApplications {
 
     void forget(ObjectKey key) {
         written.remove(key);
-        holdsUdpPorts.remove(key);
+        holdsPorts.remove(key);
     }
 }

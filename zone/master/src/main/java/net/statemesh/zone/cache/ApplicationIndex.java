@@ -20,7 +20,7 @@ public final class ApplicationIndex {
     private static final String BY_ID = "id";
     private static final String BY_OBSTACLE = "obstacle";
     private static final String BY_PORT_USE = "port-use";
-    private static final String HOLDS_UDP_PORTS = "udp";
+    private static final String HOLDS_PORTS = "holds";
 
     private final SharedIndexInformer<Application> applications;
 
@@ -34,7 +34,7 @@ public final class ApplicationIndex {
                 BY_OBSTACLE,
                 ApplicationIndex::obstacles,
                 BY_PORT_USE,
-                application -> application.state().udpPorts().isEmpty() ? List.of() : List.of(HOLDS_UDP_PORTS)));
+                application -> application.state().holdsPorts() ? List.of(HOLDS_PORTS) : List.of()));
     }
 
     /** The hosts that an application holds or requests. */
@@ -72,7 +72,13 @@ public final class ApplicationIndex {
     }
 
     public List<Application> holdingUdpPorts() {
-        return read(BY_PORT_USE, HOLDS_UDP_PORTS);
+        return holdingPorts().stream()
+                .filter(holder -> !holder.state().udpPorts().isEmpty())
+                .toList();
+    }
+
+    public List<Application> holdingPorts() {
+        return read(BY_PORT_USE, HOLDS_PORTS);
     }
 
     /** The applications that wait until another one gives up a host or a port. */

@@ -55,7 +55,7 @@ public final class RouterPods {
                         .build());
     }
 
-    /** Returns the ports for HTTP/3, DNS and UDP entrypoints. */
+    /** Returns the ports for HTTP/3, DNS, and UDP and RawTCP entrypoints. */
     private static List<ContainerPort> morePorts(ZoneSettings settings) {
         List<ContainerPort> ports = new ArrayList<>(List.of(port(HTTP3_PORT, settings.httpsPort(), "UDP")));
         int dnsPort = settings.edge().dnsPort();
@@ -63,6 +63,7 @@ public final class RouterPods {
             ports.addAll(List.of(port(DNS_UDP_PORT, dnsPort, "UDP"), port(DNS_TCP_PORT, dnsPort, "TCP")));
         }
         settings.edge().everyUdpPort().forEach(number -> ports.add(port(number, number, "UDP")));
+        settings.edge().everyTcpPort().forEach(number -> ports.add(port(number, number, "TCP")));
         return ports;
     }
 

@@ -35,7 +35,7 @@ class LargeZoneTest {
         FilledCache.put(cache.applications(), cached);
         written.wrote(granted);
 
-        assertThat(written.holdingUdpPorts(cache)).containsExactlyInAnyOrder(cached, granted);
+        assertThat(written.holdingPorts(cache)).containsExactlyInAnyOrder(cached, granted);
     }
 
     @Test

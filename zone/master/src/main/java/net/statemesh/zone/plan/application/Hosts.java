@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortPool;
 
 /** The host names and URLs in an application's status. */
 record Hosts(List<String> names, List<String> urls) {
@@ -35,9 +36,11 @@ record Hosts(List<String> names, List<String> urls) {
         return switch (entrypoint.speaks()) {
             case HTTP -> seen.zone().httpsUrl(host) + (entrypoint.path().equals("/") ? "" : entrypoint.path());
             case TCP, PASSTHROUGH -> "tls://" + host + ":" + seen.zone().httpsPort();
-            case UDP ->
-                "udp://" + host + ":"
-                        + seen.application().getStatus().udpPorts().get(String.valueOf(entrypoint.port()));
+            case UDP, RAWTCP -> {
+                PortPool pool = PortPool.of(entrypoint.speaks()).orElseThrow();
+                yield pool.scheme() + "://" + host + ":"
+                        + pool.held(seen.application().state()).get(String.valueOf(entrypoint.port()));
+            }
         };
     }
 }

@@ -99,7 +99,8 @@ final class StatusSummary {
                 spec.autoscaling() == null ? null : before.autoscaled(),
                 before.udpPorts(),
                 canary == null ? null : canary.percent(),
-                before.admittedReplicas());
+                before.admittedReplicas(),
+                before.tcpPorts());
     }
 
     private boolean isUpdated(Replica replica) {

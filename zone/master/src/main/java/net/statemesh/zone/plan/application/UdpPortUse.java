@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.PortPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current or last project of each UDP port. Clients keep sending to a released port, so it is quarantined from
- * other projects for a day.
+ * The current or last project of each port of one pool, UDP or TCP. Clients keep sending to a released port, so it is
+ * quarantined from other projects for a day.
  *
  * @param ports omits the ports that are free for all
  */
@@ -44,8 +45,12 @@ public record UdpPortUse(Map<Integer, Use> ports) {
         return data;
     }
 
-    /** Returns the state updated for the applications' current ports. */
     public UdpPortUse after(Collection<Application> all, Instant now) {
+        return after(PortPool.UDP, all, now);
+    }
+
+    /** Returns the state updated for the applications' current ports. */
+    public UdpPortUse after(PortPool pool, Collection<Application> all, Instant now) {
         Map<Integer, Use> next = new TreeMap<>();
         ports.forEach((port, use) -> {
             Instant until = Objects.requireNonNullElse(use.restsUntil(), now.plus(QUARANTINE));
@@ -54,7 +59,7 @@ public record UdpPortUse(Map<Integer, Use> ports) {
             }
         });
         for (Application application : all) {
-            for (int port : UdpPorts.held(application).values()) {
+            for (int port : pool.held(application.state()).values()) {
                 next.put(port, new Use(application.getMetadata().getNamespace(), null));
             }
         }
