@@ -39,9 +39,9 @@ final class Listeners {
         this.type = type;
     }
 
-    /** Opens a TCP listener. If the port is taken, {@code SM-INGRESS-002} names the process. */
-    InetSocketAddress open(InetSocketAddress address, FrontInitializer initializer) {
-        ChannelFuture bound = new ServerBootstrap()
+    /** Starts to bind a TCP listener, which the caller must close. Any thread may call it. */
+    ChannelFuture bind(InetSocketAddress address, FrontInitializer initializer) {
+        return new ServerBootstrap()
                 .group(group)
                 .channel(type)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -49,8 +49,12 @@ final class Listeners {
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(initializer)
-                .bind(address)
-                .awaitUninterruptibly();
+                .bind(address);
+    }
+
+    /** Opens a TCP listener. If the port is taken, {@code SM-INGRESS-002} names the process. */
+    InetSocketAddress open(InetSocketAddress address, FrontInitializer initializer) {
+        ChannelFuture bound = bind(address, initializer).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw failure(address, bound.cause());
         }

@@ -4,10 +4,9 @@ package net.statemesh.ingress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -25,8 +24,10 @@ import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.region.RegionalHosts;
+import net.statemesh.api.route.AddressRange;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.ingress.admin.AdminServer;
+import net.statemesh.ingress.limit.LimitSharing;
 import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.limit.Refusals;
 import net.statemesh.ingress.names.NameServer;
@@ -34,6 +35,7 @@ import net.statemesh.ingress.proxy.AccessLog;
 import net.statemesh.ingress.proxy.ConnectionLimits;
 import net.statemesh.ingress.proxy.FrontInitializer;
 import net.statemesh.ingress.proxy.Http3Listener;
+import net.statemesh.ingress.proxy.PortListeners;
 import net.statemesh.ingress.proxy.ReplicaStates;
 import net.statemesh.ingress.proxy.RouterLoop;
 import net.statemesh.ingress.proxy.UdpPorts;
@@ -50,7 +52,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ingress router. It forwards HTTPS by host and path, TCP by server name, and UDP by port to ready replicas. It
+ * The ingress router. It forwards HTTPS by host and path, TLS by server name, and TCP and UDP by port. It
  * starts with the saved routes of its last run, and keeps its last routes while the API server is unavailable.
  *
  * <p>Each event loop has a {@link RouterLoop} that owns its connections. Slow work, such as issuing certificates
@@ -71,7 +73,7 @@ public final class Router implements AutoCloseable {
     private final LiveRoutes routes = new LiveRoutes();
     private final RouteStore store;
     private final AccessLog accessLog;
-    private final EventLoopGroup group;
+    private final QuarantiningLoops group;
     private final Map<EventLoop, RouterLoop> loops = new HashMap<>();
     private final ThreadPoolExecutor slowWork;
     private final Listeners listeners;
@@ -81,21 +83,26 @@ public final class Router implements AutoCloseable {
     private final List<InetSocketAddress> dnsAddresses = new ArrayList<>();
     private final List<InetSocketAddress> http3Addresses = new ArrayList<>();
     private final Meter meter;
+    private final LimitSharing sharing;
     private final IssuedCertificates issued;
     private final ThreadPoolExecutor passwordWork = slowThreads("password-", 1, MAX_WAITING_PASSWORDS);
     private final UdpPorts udpPorts;
+    private final PortListeners<?> tcpPorts;
+    private final ConnectionLimits connectionLimits;
     private int tick;
     private volatile boolean listening;
     private @Nullable AdminServer admin;
     private @Nullable KubernetesClient api;
 
-    private Router(RouterConfig config, RouterEnvironment environment) {
+    private Router(RouterConfig config, RouterEnvironment environment, byte[] peerSecret) {
         this.environment = environment;
         store = new RouteStore(config.stateDirectory().resolve("routes.json"), routes);
         accessLog = new AccessLog(config.accessLog(), config.limits().accessLogBytes(), environment.clock());
         Natives natives = environment.natives();
-        group = new MultiThreadIoEventLoopGroup(config.loopCount(), natives.io());
-        meter = Meter.of(environment.clock(), environment.random().nextLong());
+        meter = Meter.of(environment.clock(), LimitSharing.seed(peerSecret));
+        sharing = new LimitSharing(
+                meter.buckets(), peerSecret, environment.random().nextLong(), environment.clock());
+        group = new QuarantiningLoops(config.loopCount(), natives.io(), this::isFlooding);
         issued = new IssuedCertificates(config.stateDirectory().resolve("issued"));
         ReplicaStates replicas = new ReplicaStates();
         for (EventExecutor executor : group) {
@@ -114,14 +121,19 @@ public final class Router implements AutoCloseable {
                             passwordWork));
         }
         slowWork = slowThreads("handshake-", HANDSHAKE_THREADS, MAX_WAITING_HANDSHAKES);
-        udpPorts = new UdpPorts(
-                List.copyOf(loops.values()),
-                natives.datagramType(),
-                RouterConfig.address(config.httpsListen().getFirst()).getAddress(),
-                routes);
+        InetAddress address =
+                RouterConfig.address(config.httpsListen().getFirst()).getAddress();
+        udpPorts = new UdpPorts(regularLoops(), natives.datagramType(), address, routes);
         listeners = new Listeners(group, natives.frontType());
+        connectionLimits = ConnectionLimits.of(config.limits());
+        ConnectionLimits ofTcpPorts = connectionLimits.forAnotherListener();
+        tcpPorts = PortListeners.tcp(
+                routes,
+                port -> listeners.bind(
+                        new InetSocketAddress(address, port), FrontInitializer.rawTcp(loops, ofTcpPorts, port)));
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
         routes.onEnded(_ -> udpPorts.follow());
+        routes.onEnded(_ -> tcpPorts.follow());
         keepParts();
     }
 
@@ -154,6 +166,7 @@ public final class Router implements AutoCloseable {
         parts.keep(() -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
         parts.keep(this::endRequests);
         parts.keep(udpPorts);
+        parts.keep(tcpPorts);
     }
 
     /** Starts a router. Nothing stays open if this fails. */
@@ -171,7 +184,7 @@ public final class Router implements AutoCloseable {
     }
 
     private static Router start(RouterConfig config, RouterEnvironment environment, RouterAuthority authority) {
-        Router router = new Router(config, environment);
+        Router router = new Router(config, environment, authority.peerSecret());
         try {
             router.open(config, authority);
             return router;
@@ -208,13 +221,16 @@ public final class Router implements AutoCloseable {
         String adminListen = config.adminListen() == null ? "127.0.0.1:0" : config.adminListen();
         admin = AdminServer.start(
                 RouterConfig.address(adminListen), routes, watch, List.copyOf(loops.values()), () -> listening);
+        admin.addMetrics(parts.keep(sharing));
         if (zone != null) {
             api = zone.client();
             syncWithZone(zone);
+            PeerDiscovery peers = new PeerDiscovery(zone.routes()::peerRouters);
+            parts.keep(Daemon.start(
+                    "limit-sharing", Set.of(UncheckedIOException.class), () -> sharing.report(peers.group())));
         }
-        ConnectionLimits limits = ConnectionLimits.of(config.limits());
-        listen(config, contexts, limits);
-        serveNames(config, limits, watch);
+        listen(config, contexts, connectionLimits);
+        serveNames(config, connectionLimits, watch);
         followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
@@ -249,7 +265,11 @@ public final class Router implements AutoCloseable {
             http3Addresses.add(listeners.open(
                     address,
                     () -> Http3Listener.bootstrap(
-                            anyLoop(), environment.natives().datagramType(), own, contexts, environment.random())));
+                            regularLoops().getFirst(),
+                            environment.natives().datagramType(),
+                            own,
+                            contexts,
+                            environment.random())));
         } catch (StateMeshException | LinkageError e) {
             LOG.warn("event=no-http3 address={} cause=\"{}\"", address, e.toString());
         }
@@ -282,8 +302,17 @@ public final class Router implements AutoCloseable {
         });
     }
 
-    private RouterLoop anyLoop() {
-        return loops.values().iterator().next();
+    private List<RouterLoop> regularLoops() {
+        return loops.values().stream()
+                .filter(loop -> !group.isQuarantine(loop.eventLoop()))
+                .toList();
+    }
+
+    private boolean isFlooding(InetAddress client) {
+        ZoneSettings zone = routes.get().zone();
+        return meter.clients().isFlooding(client)
+                && (zone == null
+                        || !AddressRange.anyHas(AddressRange.of(zone.edge().trustedProxies()), client));
     }
 
     /**
@@ -323,6 +352,7 @@ public final class Router implements AutoCloseable {
         meter.usage().sweep(now);
         loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.sweep(now)));
         udpPorts.follow();
+        tcpPorts.follow();
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
             slowWork.execute(store::save);
         }
@@ -342,6 +372,10 @@ public final class Router implements AutoCloseable {
 
     IssuedCertificates issued() {
         return issued;
+    }
+
+    LimitSharing sharing() {
+        return sharing;
     }
 
     Refusals refusals() {

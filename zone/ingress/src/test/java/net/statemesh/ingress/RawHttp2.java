@@ -86,6 +86,13 @@ final class RawHttp2 implements AutoCloseable {
         return this;
     }
 
+    /** Sends encoded frames in one write. */
+    RawHttp2 send(byte[] frames) throws IOException {
+        out.write(frames);
+        out.flush();
+        return this;
+    }
+
     static byte[] bytes(int type, int flags, int stream, byte[] payload) {
         byte[] frame = new byte[9 + payload.length];
         frame[0] = (byte) (payload.length >>> 16);

@@ -4,6 +4,7 @@ package net.statemesh.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -63,6 +64,23 @@ class RouterHttp2AttackTest {
 
         assertThat(client.end()).isIn(ENHANCE_YOUR_CALM, -1);
         assertThat(backend.requests.get()).isLessThan(MANY / 2);
+    }
+
+    @Test
+    void streamsWhoseResetHasArrivedOpenNoConnectionToAReplica() throws IOException {
+        byte[] request = RawHttp2.block(RawHttp2.request("GET", "/"));
+        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        for (int stream = 1; stream < 100; stream += 2) {
+            frames.write(RawHttp2.bytes(RawHttp2.HEADERS, RawHttp2.END_STREAM | RawHttp2.END_HEADERS, stream, request));
+            frames.write(RawHttp2.bytes(RawHttp2.RST_STREAM, 0, stream, new byte[] {0, 0, 0, 8}));
+        }
+
+        assertThat(client.send(frames.toByteArray()).get(101).body(101)).isEqualTo("hello");
+        // The replica accepts in order, so it has counted all earlier connections when it serves this one.
+        try (RawClient direct = RawClient.plain(backend.port())) {
+            assertThat(direct.ask("GET", "/").body()).isEqualTo("hello");
+        }
+        assertThat(backend.connections).hasValueLessThanOrEqualTo(3);
     }
 
     /** CVE-2025-8671: the client makes the router reset streams that it opens; none of them can have been answered before. */

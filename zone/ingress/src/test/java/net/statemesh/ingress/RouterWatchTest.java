@@ -26,6 +26,7 @@ import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
+import net.statemesh.api.RouterMachines;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.application.Application;
@@ -39,6 +40,9 @@ import net.statemesh.identity.Identity;
 import net.statemesh.identity.Kubeconfig;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.ingress.limit.PeerGroup;
+import net.statemesh.ingress.route.KubernetesRoutes;
+import net.statemesh.ingress.route.LiveRoutes;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
 import net.statemesh.kube.embedded.authz.NodeLabels;
@@ -140,6 +144,24 @@ class RouterWatchTest {
                 .withName(APPLICATION)
                 .delete();
         awaitStatus(404);
+    }
+
+    @Test
+    void peersAreTheControlAndEdgeMachinesOfTheSettings() {
+        try (KubernetesRoutes watch = new KubernetesRoutes(client, new LiveRoutes())) {
+            watch.start();
+            client.resource(RouterFixture.ZONE.toConfigMap())
+                    .edit(settings -> settings.edit()
+                            .addToData(RouterMachines.CONTROL_PEERS_KEY, "127.0.0.2,127.0.0.3")
+                            .addToData(RouterMachines.EDGE_PEERS_KEY, "127.0.0.4,nonsense")
+                            .build());
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(watch.peerRouters())
+                            .map(InetAddress::getHostAddress)
+                            .containsExactly("127.0.0.2", "127.0.0.3", "127.0.0.4"));
+            assertThat(new PeerDiscovery(watch::peerRouters).group()).isEqualTo(PeerGroup.NONE);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.net.URI;
 final class IngressJourney extends Journey {
     private URI web;
     private URI stream;
+    private URI ownPort;
     private String limited;
 
     IngressJourney(Customer customer) {
@@ -20,6 +21,8 @@ final class IngressJourney extends Journey {
         web = URI.create(deployPage("web", "routed"));
         String image = "--image=" + imageOf("web");
         stream = URI.create(owner().ok("deploy", "stream", image, "--port=8080", "--protocol=tcp")
+                .strip());
+        ownPort = URI.create(owner().ok("deploy", "raw", image, "--port=8080", "--protocol=rawtcp")
                 .strip());
         limited = owner().ok("deploy", "limited", image, "--port=8080", "--rule=limits.perMinute=3")
                 .strip();
@@ -38,6 +41,8 @@ final class IngressJourney extends Journey {
                         .succeeded())
                 .containsIgnoringCase("location: " + web + "/a?b");
         eventually(() -> assertThat(requestOverTcp()).endsWith("routed"));
+        assertThat(ownPort).hasScheme("tcp");
+        awaitPage("http://" + ownPort.getAuthority(), "routed");
         eventually(() -> assertThat(owner().curl(limited + "/?[1-10]", "-i").succeeded())
                 .contains(" 429")
                 .containsIgnoringCase("retry-after: "));

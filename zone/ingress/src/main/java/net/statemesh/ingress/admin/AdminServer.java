@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.admin;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -82,6 +83,10 @@ public final class AdminServer implements AutoCloseable {
                     List.of("choose another adminListen, for example 127.0.0.1:0"),
                     e);
         }
+    }
+
+    public void addMetrics(MeterBinder more) {
+        metrics.add(more);
     }
 
     private Page alive() {

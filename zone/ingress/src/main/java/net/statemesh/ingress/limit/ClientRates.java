@@ -57,6 +57,18 @@ public final class ClientRates {
         return client.isLoopbackAddress() ? 0 : buckets.charge(waste, client, WASTE, count);
     }
 
+    /** Whether the client has used more than half of a burst, which only exceeding the rate can do. */
+    public boolean isFlooding(InetAddress client) {
+        return !client.isLoopbackAddress()
+                && (isHalfSpent(waste, client, WASTE)
+                        || isHalfSpent(handshakes, client, HANDSHAKES)
+                        || isHalfSpent(connections, client, CONNECTIONS));
+    }
+
+    private boolean isHalfSpent(long subject, InetAddress client, Rate rate) {
+        return buckets.charge(subject, client, new Rate(rate.perSecond(), rate.burst() / 2), 0) > 0;
+    }
+
     public boolean mayAsk(InetAddress client) {
         return may(questions, client, QUESTIONS);
     }

@@ -33,6 +33,7 @@ final class ClientConnection {
     private List<X509Certificate> certificates = List.of();
     private Map<ClientAuthority, Optional<String>> subjects = Map.of();
     private String announcement = "";
+    private boolean resetsStreams;
 
     ClientConnection(InetSocketAddress client, boolean secure) {
         this.secure = secure;
@@ -103,6 +104,14 @@ final class ClientConnection {
             subjects.clear();
         }
         return subjects.computeIfAbsent(authority, _ -> authority.subjectOf(certificates));
+    }
+
+    void noteReset() {
+        resetsStreams = true;
+    }
+
+    boolean resetsStreams() {
+        return resetsStreams;
     }
 
     void announceHttp3(int port) {

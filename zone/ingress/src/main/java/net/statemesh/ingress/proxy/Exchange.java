@@ -104,11 +104,11 @@ final class Exchange {
         stuckSinceTick = NOT_STUCK;
         admitted = false;
         int own = ++requestNumber;
-        if (ruled == null && loop.shares().mayBegin(path.owner(), loop.tick())) {
+        if (ruled == null && !peer.resetsStreams() && loop.shares().mayBegin(path.owner(), loop.tick())) {
             enter(path);
         } else {
             RouteTable table = loop.routes().table();
-            loop.admit(path, ruled, refusal -> decided(own, table, path, refusal));
+            loop.admit(peer, path, ruled, refusal -> decided(own, table, path, refusal));
         }
     }
 

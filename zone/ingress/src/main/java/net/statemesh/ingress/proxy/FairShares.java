@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Shares an event loop fairly between applications. While several are active, each may start a fixed number of requests
+ * Shares an event loop fairly between applications. While several are active, each may start a limited number of requests
  * per loop iteration (a turn), and the rest wait for the next. Nothing is rejected and the loop never idles, so a
  * flooded application delays only itself.
  */
 final class FairShares {
     static final int REQUESTS_PER_TURN = 8;
+    /** An application with a backlog starts as many requests as all others did in the last turn, but at least these. */
+    static final int MIN_REQUESTS_PER_TURN = 2;
 
     /** How long the limit applies after a request for a different application. */
     private static final int CONTENTION_SECONDS = 2;
@@ -23,6 +25,7 @@ final class FairShares {
     private static final class Share {
         private final Deque<Runnable> waiting = new ArrayDeque<>(0);
         private int begun;
+        private int allowed = REQUESTS_PER_TURN;
     }
 
     private final Map<String, Share> shares = new HashMap<>();
@@ -45,7 +48,9 @@ final class FairShares {
             return true;
         }
         Share share = shares.computeIfAbsent(owner, _ -> new Share());
-        return share.waiting.isEmpty() && share.begun++ < REQUESTS_PER_TURN;
+        boolean may = share.waiting.isEmpty() && share.begun < share.allowed;
+        share.begun += may ? 1 : 0;
+        return may;
     }
 
     /**
@@ -68,13 +73,18 @@ final class FairShares {
 
     private void nextTurn() {
         isTurnOpen = false;
+        int begunByAll = 0;
+        for (Share share : shares.values()) {
+            begunByAll += share.begun;
+        }
         shares.values().removeIf(share -> share.waiting.isEmpty());
         if (shares.isEmpty()) {
             return;
         }
         openTurn();
         for (Share share : List.copyOf(shares.values())) {
-            for (share.begun = 0; share.begun < REQUESTS_PER_TURN && !share.waiting.isEmpty(); share.begun++) {
+            share.allowed = Math.clamp((long) begunByAll - share.begun, MIN_REQUESTS_PER_TURN, REQUESTS_PER_TURN);
+            for (share.begun = 0; share.begun < share.allowed && !share.waiting.isEmpty(); share.begun++) {
                 share.waiting.remove().run();
             }
         }

@@ -3,6 +3,8 @@ package net.statemesh.ingress.proxy;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
@@ -14,8 +16,11 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.api.route.AddressRange;
 import net.statemesh.ingress.opening.ProxyHeader;
+import net.statemesh.ingress.route.PathRoute;
+import net.statemesh.ingress.rules.Rules;
 import net.statemesh.ingress.tls.SniContexts;
 
 /**
@@ -74,6 +79,31 @@ public final class FrontInitializer extends ChannelInitializer<Channel> {
                 loops,
                 limits,
                 (loop, addresses) -> new Http1Front(loop, new ClientConnection(addresses.client(), false)));
+    }
+
+    /** Relays a RawTCP port. It reads nothing from the client first, because the server may be the first to send. */
+    public static FrontInitializer rawTcp(Map<EventLoop, RouterLoop> loops, ConnectionLimits limits, int port) {
+        return new FrontInitializer(loops, limits, (loop, addresses) -> {
+            PathRoute route = loop.routes().table().ofPort(PortPool.TCP, port);
+            Rules rules = route == null ? null : route.rules();
+            if (route == null
+                    || (rules != null
+                            && rules.gate()
+                                            .admit(
+                                                    loop.meter(),
+                                                    addresses.client().getAddress())
+                                    > 0)) {
+                return new Rejection();
+            }
+            return new TcpRelay(loop, route, addresses, false);
+        });
+    }
+
+    private static final class Rejection extends ChannelInboundHandlerAdapter {
+        @Override
+        public void handlerAdded(ChannelHandlerContext ctx) {
+            var _ = ctx.close();
+        }
     }
 
     @Override

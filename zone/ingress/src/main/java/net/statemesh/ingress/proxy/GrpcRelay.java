@@ -90,7 +90,7 @@ final class GrpcRelay {
                 loop.limits().maxHeaders() + 2 * RouteRules.MAX_ITEMS);
         requestId = String.valueOf(forwarded.get("x-request-id"));
         waiting.add(new DefaultHttp2HeadersFrame(forwarded, endOfStream));
-        loop.admit(path, ruled, refusal -> {
+        loop.admit(peer, path, ruled, refusal -> {
             if (refusal != null) {
                 refuse(Objects.requireNonNullElse(refusal.failure(), Failure.NO_SUCH_PATH));
             } else if (!over) {

@@ -318,6 +318,7 @@ final class Http2Connection extends SweptHandler {
         public void onRstStreamRead(ChannelHandlerContext ctx, int id, long errorCode) throws Http2Exception {
             Http2Stream stream = begun(id);
             if (stream != null) {
+                client.noteReset();
                 stream.close();
                 require(stream.isLingering() || abuse.mayReset(loop.tick()), Http2Error.ENHANCE_YOUR_CALM);
             }

@@ -141,9 +141,22 @@ public final class RouterLoop {
 
     /**
      * Waits for the application's fair share and applies the rules. The callback receives the router's own response, or
-     * null if the request may proceed.
+     * null if the request may proceed. Once a connection has reset a stream, its requests first wait for the rest of the
+     * input, so that one whose reset has already arrived costs no connection to a replica.
      */
-    void admit(PathRoute path, @Nullable RuledRequest ruled, Consumer<@Nullable LocalResponse> decided) {
+    void admit(
+            ClientConnection peer,
+            PathRoute path,
+            @Nullable RuledRequest ruled,
+            Consumer<@Nullable LocalResponse> decided) {
+        if (peer.resetsStreams()) {
+            eventLoop.execute(() -> admit(path, ruled, decided));
+        } else {
+            admit(path, ruled, decided);
+        }
+    }
+
+    private void admit(PathRoute path, @Nullable RuledRequest ruled, Consumer<@Nullable LocalResponse> decided) {
         Runnable decide = ruled == null ? () -> decided.accept(null) : () -> ruled.decide(decided);
         if (shares.mayBegin(path.owner(), tick)) {
             decide.run();

@@ -19,6 +19,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.validation.RuleValidation;
@@ -87,7 +88,7 @@ public record ApplicationRoutes(
     /**
      * A claim to one path of one host.
      *
-     * @param host lower case; for UDP, the result of {@link RouteTable#udpHost}
+     * @param host lower case; for UDP and RawTCP, the result of {@link RouteTable#portHost}
      * @param endpoints the ready replicas, unready ones too if their Service publishes them, or another zone's relays
      * @param scaled the application whose requests are counted, if any
      * @param handling null for plain HTTP
@@ -244,9 +245,10 @@ public record ApplicationRoutes(
         if (status == null || status.id() == null) {
             return null;
         }
-        if (entrypoint.speaks() == Entrypoint.Protocol.UDP) {
-            Integer port = status.udpPorts().get(String.valueOf(entrypoint.port()));
-            return port == null ? null : RouteTable.udpHost(port);
+        PortPool pool = PortPool.of(entrypoint.speaks()).orElse(null);
+        if (pool != null) {
+            Integer port = pool.held(status).get(String.valueOf(entrypoint.port()));
+            return port == null ? null : RouteTable.portHost(pool, port);
         }
         String host = entrypoint.host() != null
                 ? entrypoint.host()

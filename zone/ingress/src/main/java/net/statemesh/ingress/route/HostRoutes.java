@@ -147,9 +147,9 @@ public final class HostRoutes {
         return inherited != null && inherited.isClosedByCertificate(found);
     }
 
-    /** Returns the route that relays TCP connections, or null for an HTTP or UDP host. */
+    /** Returns the route that relays connections of the HTTPS port, or null for any other protocol. */
     public @Nullable PathRoute ofConnections() {
-        return isHttp || routes[0].handling().protocol() == Entrypoint.Protocol.UDP ? null : routes[0];
+        return isHttp || routes[0].handling().protocol().hasOwnPort() ? null : routes[0];
     }
 
     /** Whether any route requires client certificates. */

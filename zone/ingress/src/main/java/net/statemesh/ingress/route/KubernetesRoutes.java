@@ -66,6 +66,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final RegionWatch region;
     private final ConsoleRoutes console;
     private volatile List<InetAddress> healthyRouters = List.of();
+    private volatile List<InetAddress> peerRouters = List.of();
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
     private @Nullable Daemon worker;
@@ -105,6 +106,8 @@ public final class KubernetesRoutes implements AutoCloseable {
                         .withLabel("app.kubernetes.io/name", SystemNames.ROUTER),
                 RoutedParts.ofOtherPods());
         routers.addEventHandler(new Changes<>(_ -> noteRouters()));
+        routers.addEventHandler(new Changes<>(_ -> notePeers()));
+        settings.addEventHandler(new Changes<>(_ -> notePeers()));
         nodes.addEventHandler(new Changes<>(_ -> noteRouters()));
     }
 
@@ -115,6 +118,16 @@ public final class KubernetesRoutes implements AutoCloseable {
     /** Returns the node addresses of the healthy router pods, or of all if none is healthy. */
     public List<InetAddress> healthyRouters() {
         return healthyRouters;
+    }
+
+    private synchronized void notePeers() {
+        peerRouters =
+                PeerRouters.of(routers.getStore().list(), settings.getStore().list());
+    }
+
+    /** Returns the internal addresses of all routers, including this one. */
+    public List<InetAddress> peerRouters() {
+        return peerRouters;
     }
 
     public RegionalHosts regionalHosts() {

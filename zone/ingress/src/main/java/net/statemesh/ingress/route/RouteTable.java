@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.ingress.http1.Ascii;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +50,21 @@ public final class RouteTable {
         return find(bytes, 0, bytes.length);
     }
 
-    /** Returns the pseudo-host for a UDP port's route, which no request can name. */
+    /** Returns the pseudo-host for a public port's route, which no request can name. */
+    public static String portHost(PortPool pool, int port) {
+        return (pool == PortPool.TCP ? "tcp/" : "udp/") + port;
+    }
+
     public static String udpHost(int port) {
-        return "udp/" + port;
+        return portHost(PortPool.UDP, port);
     }
 
     public @Nullable PathRoute ofUdp(int port) {
-        HostRoutes host = find(udpHost(port));
+        return ofPort(PortPool.UDP, port);
+    }
+
+    public @Nullable PathRoute ofPort(PortPool pool, int port) {
+        HostRoutes host = find(portHost(pool, port));
         return host == null ? null : host.routes().getFirst();
     }
 

@@ -107,7 +107,9 @@ final class RoutedParts<T extends HasMetadata> implements ItemStore<T> {
                     none.conditions(),
                     null,
                     status.udpPorts(),
-                    status.canaryPercent()));
+                    status.canaryPercent(),
+                    null,
+                    status.tcpPorts()));
         }
         return parts;
     }

@@ -33,6 +33,9 @@ public final class Gate {
     private final @Nullable Rate totalRate;
     private final @Nullable Rate byteRate;
     private final String perClientField;
+    /** A changed limit starts with new buckets, so that a debt to the old limit blocks nobody. */
+    private final long perClientVariant;
+
     private volatile long subject;
 
     Gate(RouteRules rules, String project, String application, String place) {
@@ -43,19 +46,24 @@ public final class Gate {
         allowed = AddressRange.of(rules.allowFrom());
         countsOnly = Boolean.TRUE.equals(limits.countOnly());
         perClientRate = perClientRate(limits);
-        totalRate = limits.totalPerSecond() == null ? null : new Rate(limits.totalPerSecond(), limits.totalPerSecond());
-        byteRate = limits.bytesPerSecond() == null ? null : new Rate(limits.bytesPerSecond(), limits.bytesPerSecond());
+        perClientVariant = Boolean.TRUE.equals(limits.shared())
+                ? 0
+                : (long) Objects.hash(limits.perSecond(), limits.perMinute(), limits.burst()) << Integer.SIZE;
+        totalRate =
+                limits.totalPerSecond() == null ? null : Rate.ofZone(limits.totalPerSecond(), limits.totalPerSecond());
+        byteRate =
+                limits.bytesPerSecond() == null ? null : Rate.ofZone(limits.bytesPerSecond(), limits.bytesPerSecond());
         perClientField = limits.perSecond() == null ? "limits.perMinute" : "limits.perSecond";
     }
 
     private static @Nullable Rate perClientRate(TrafficLimits limits) {
         if (limits.perSecond() != null) {
-            return new Rate(
+            return Rate.ofZone(
                     limits.perSecond(), Objects.requireNonNullElse(limits.burst(), limits.perSecond() * BURST_SECONDS));
         }
         return limits.perMinute() == null
                 ? null
-                : new Rate(
+                : Rate.ofZone(
                         limits.perMinute() / SECONDS_PER_MINUTE,
                         Objects.requireNonNullElse(limits.burst(), limits.perMinute()));
     }
@@ -69,7 +77,9 @@ public final class Gate {
             refused(meter, client, "not in allowFrom");
             return NEVER;
         }
-        long wait = perClientRate == null ? 0 : meter.buckets().take(subject(meter), client, perClientRate);
+        long wait = perClientRate == null
+                ? 0
+                : meter.buckets().take(subject(meter) ^ perClientVariant, client, perClientRate);
         if (wait > 0) {
             return over(meter, client, perClientField, wait);
         }

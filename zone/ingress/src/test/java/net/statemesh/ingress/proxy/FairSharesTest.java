@@ -33,6 +33,20 @@ class FairSharesTest {
     }
 
     @Test
+    void backlogKeepsTurnsShortBesideAQuietNeighbourAndKeepsUpWithABusyOne() {
+        request("neighbour", 1);
+        request("flooded", 1000);
+        begun.clear();
+        turns.remove().run();
+        assertThat(begun).hasSize(FairShares.MIN_REQUESTS_PER_TURN);
+
+        request("neighbour", FairShares.REQUESTS_PER_TURN);
+        begun.clear();
+        turns.remove().run();
+        assertThat(begun).hasSize(FairShares.REQUESTS_PER_TURN).containsOnly("flooded");
+    }
+
+    @Test
     void neighbourOfAFloodBeginsAtOnceAndNothingIsLost() {
         request("neighbour", 1);
         request("flooded", 1000);
