@@ -31,6 +31,7 @@ public record ZoneCreation(
     private static final int HTTPS_PORT = 443;
     private static final int HTTP_PORT = 80;
     private static final String UDP_PORTS = "20000-20099";
+    private static final String TCP_PORTS = "22000-22099";
 
     public ControlMachine run(ZoneFolder folder, MachineSetup setup, BillingChoice billing) throws IOException {
         ControlMachine machine;
@@ -91,7 +92,7 @@ public record ZoneCreation(
                 address + ":" + ControlMachine.REGISTRY_PORT,
                 "",
                 self.chainUrl(),
-                EdgeSettings.from(Map.of("addresses", address, "udpPorts", UDP_PORTS))));
+                EdgeSettings.from(Map.of("addresses", address, "udpPorts", UDP_PORTS, "tcpPorts", TCP_PORTS))));
         return new ControlRecord(
                 ControlRecord.FORMAT,
                 ControlRecord.Phase.CREATING,

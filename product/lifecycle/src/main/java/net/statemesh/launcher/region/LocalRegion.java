@@ -173,6 +173,7 @@ public final class LocalRegion {
         }
         Map<String, String> edge = new HashMap<>(options.edge());
         edge.remove("udpPorts");
+        edge.remove("tcpPorts");
         edge.computeIfPresent(
                 "dnsPort",
                 (_, port) -> port.matches("[1-9]\\d*") ? Integer.toString(Integer.parseInt(port) + index) : port);

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
@@ -29,6 +30,7 @@ import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ChainRecord;
+import net.statemesh.launcher.folder.EdgeFile;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -53,6 +55,9 @@ final class KubernetesStart {
                     MeshService.packages().stream(),
                     Stream.of(new RequiredPackage("socat", List.of("socat"), List.of())))
             .toList();
+
+    /** Fewer than other zones have, because each forwarded port needs a process. */
+    private static final int TCP_PORTS = 10;
 
     private static final Path INVITATION = Path.of("/etc/statemesh/node.invitation");
     private static final Path OPERATOR_KEY = Path.of("/etc/statemesh/operator.key");
@@ -120,7 +125,9 @@ final class KubernetesStart {
         if (network.isPresent()) {
             network.get().sponsor(created, rpcUrl());
         }
-        for (int port : List.of(zone.httpsPort(), zone.httpPort())) {
+        List<Integer> ports = new ArrayList<>(List.of(zone.httpsPort(), zone.httpPort()));
+        ports.addAll(EdgeSettings.from(Map.of("tcpPorts", tcpPorts())).everyTcpPort());
+        for (int port : ports) {
             forward(port, "TCP4:" + control.node().address() + ":" + port + ",nodelay");
         }
         progress.done(
@@ -158,6 +165,7 @@ final class KubernetesStart {
                 "--domain=" + zone.domain(),
                 "--machine=" + control.name(),
                 "--address=" + control.node().address(),
+                "--tcp-ports=" + tcpPorts(),
                 "--https-port=" + zone.httpsPort(),
                 "--http-port=" + zone.httpPort()));
         if (!hasChain) {
@@ -217,6 +225,10 @@ final class KubernetesStart {
                     "EXEC:'nsenter --net=/run/netns/" + control.node().namespace() + " socat - TCP4:127.0.0.1:"
                             + ControlMachine.CHAIN_PORT + "'");
         }
+    }
+
+    private String tcpPorts() {
+        return EdgeFile.tcpPorts(zone.network() - NetworkPlan.FIRST_OCTET, TCP_PORTS);
     }
 
     /** Forwards a port of the host's loopback interface, to which names below localhost resolve, to a socat address. */
