@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
@@ -26,6 +27,24 @@ import org.junit.jupiter.api.Test;
 class ApplicationRoutesTest {
     private static final ZoneSettings ZONE = new ZoneSettings("local-1", "statemesh.localhost", 8443, 8080, "");
     private static final String GENERATED = "shop-abcde.local-1.statemesh.localhost";
+
+    @Test
+    void rawTcpIsRoutedOnlyAtItsGrantedTcpPort() {
+        Application mail = new Application();
+        mail.setMetadata(ObjectMetadata.named("post", "mail"));
+        mail.setSpec(ApplicationSpec.of()
+                .entrypoints(List.of(new Entrypoint(
+                        null, "/", Entrypoint.PathType.PREFIX, 25, Entrypoint.Protocol.RAWTCP, null, null)))
+                .build());
+        mail.setStatus(ApplicationStatus.pending("abcde").withUdpPorts(Map.of("25", 20_000)));
+        assertThat(ApplicationRoutes.of(mail, List.of(), ZONE).paths()).isEmpty();
+
+        mail.setStatus(mail.getStatus().withTcpPorts(Map.of("25", 22_000)));
+        assertThat(ApplicationRoutes.of(RoutedParts.reduced(mail), List.of(), ZONE)
+                        .paths())
+                .map(ApplicationRoutes.PathClaim::host)
+                .containsExactly("tcp/22000");
+    }
 
     @Test
     void readyReplicasServeAndLivingOnesAreKept() {
