@@ -57,7 +57,11 @@ class HelmChartTest {
             "two\nlines",
             List.of("ca.example"),
             "192.0.2.9:53",
-            List.of("10.0.0.0/8"));
+            List.of("10.0.0.0/8"),
+            "",
+            "",
+            List.of(),
+            "22000-22001");
     private static final ObjectMapper YAML = new YAMLMapper();
 
     @TempDir
@@ -143,7 +147,7 @@ class HelmChartTest {
     @ParameterizedTest
     @CsvSource({
         "udpPorts,20000,must be a range",
-        "tcpPorts,22000,tcpPorts must be a range",
+        "tcpPorts,22000,must be a range",
         "udpPorts,20009-20000,must be a range",
         "udpPorts,20000-29999,must be a range",
         "udpPorts,9999-10001,must be a range",
