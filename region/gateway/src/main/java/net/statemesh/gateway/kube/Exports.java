@@ -189,7 +189,7 @@ public final class Exports {
 
     private List<Offer.Target> targets(Application application) {
         List<Integer> ports = application.getSpec().entrypoints().stream()
-                .filter(entrypoint -> entrypoint.host() == null && entrypoint.speaks() != Entrypoint.Protocol.UDP)
+                .filter(entrypoint -> entrypoint.host() == null && !entrypoint.speaks().hasOwnPort())
                 .map(Entrypoint::port)
                 .filter(Offer::isPort)
                 .distinct()
