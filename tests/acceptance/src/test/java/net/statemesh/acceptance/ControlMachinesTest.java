@@ -101,7 +101,11 @@ class ControlMachinesTest {
         machines.run(2, "nft delete table ip test; " + JOIN + 2);
         assertThat(requestAsNode(2)).isEqualTo("403");
         assertThat(machines.run(2, "statemesh zone backup /srv/second.age 2>&1"))
-                .contains("will not contain the ledger");
+                .contains("copying the ledger")
+                .doesNotContain("warning");
+        machines.eventually(2, "/var/lib/statemesh/zone/postgres/patronictl switchover ledger --force --candidate control-2 || true; "
+                + "curl -s 127.0.0.1:15431/metrics | grep '^statemesh_billing_active 1'");
+        machines.eventually(2, "statemesh bill -o json | grep 'creditMicros.*5000000'");
     }
 
     private void nodeJoinNamesAWrongClockAndResumesAfterAPowerCut() throws IOException {
