@@ -84,12 +84,14 @@ class EdgeEnrollmentTest {
         client.issueHost(grant, HOST, KEY)
                 .certificate()
                 .verify(zone.publicAuthority.certificate().getPublicKey());
+        assertThat(client.edgeProfile(grant, KEY).secrets().gatewayKeys()).isEmpty();
+        assertThat(published()).containsExactly("127.0.0.1");
+        client.publishEdge(grant, KEY);
         assertThat(client.edgeProfile(grant, KEY).secrets().gatewayKeys()).isEqualTo("keys");
         GrantStore store = new GrantStore(zone.administrator);
         assertThat(store.find("edge").flatMap(MachineEntry::grant).orElseThrow().gateway())
                 .isTrue();
-        assertThat(published()).containsExactly("127.0.0.1");
-        client.publishEdge(grant, KEY);
+        
         assertThat(published()).containsExactly("127.0.0.2");
 
         edges.remove("edge");

@@ -97,6 +97,10 @@ public final class EdgeMachines {
         new NodeAdministration(client, clock).revoke(name, "the zone's administrator removed it");
     }
 
+    public boolean isPublished(MachineEntry entry) {
+        return addresses(settings(), RouterMachines.EDGE_PEERS_KEY).contains(meshAddress(entry));
+    }
+
     /** Adds an enrolled machine to the zone's DNS. */
     public void publish(String name) {
         update(Set.of(name));

@@ -64,9 +64,10 @@ public final class EdgeEnrollment {
                 Math.floorMod(Ipv4Range.of(grant.address()).first(), 24));
     }
 
-    /** A machine that receives the gateway keys becomes a gateway candidate. */
+    /** Only a published machine becomes a gateway candidate, so that a failed join affects no election. */
     EdgeProfile profile(MachineEntry entry) {
-        EdgeProfile.Secrets shared = secrets.get();
+        EdgeProfile.Secrets all = secrets.get();
+        EdgeProfile.Secrets shared = machines.isPublished(entry) ? all : new EdgeProfile.Secrets(all.routers(), "", "");
         Grant grant = entry.grant().orElseThrow();
         if (!shared.region().isEmpty() && !grant.gateway()) {
             store.save(entry.with(grant.asGateway()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -44,9 +45,8 @@ final class EdgeProgram implements Program {
 
     @Override
     public List<ProcessDefinition> onEdgeMachine(EdgeMachine machine) {
-        return List.of(ProcessDefinition.ofRole(name(), "StateMesh edge service", name())
-                .sharing(SharedProcess.MACHINE)
-                .startingWithMesh());
+        ProcessDefinition own = ProcessDefinition.ofRole(name(), "StateMesh edge service", name()).sharing(SharedProcess.MACHINE).startingWithMesh();
+return Stream.concat(Stream.of(own), EdgeGateway.of(machine).stream()).toList();
     }
 
     private static void run(NodePaths paths) throws IOException, InterruptedException {
@@ -115,7 +115,7 @@ final class EdgeProgram implements Program {
         /** A removed machine reaches no replica, so it must not attract clients or other zones. */
         private void retire() throws IOException {
             for (Service service : services.installed()) {
-                if (Set.of(IngressProgram.NAME, "region").contains(service.name())) {
+                if (Set.of(IngressProgram.NAME, EdgeGateway.NAME).contains(service.name())) {
                     services.remove(service.name());
                     EdgeMachine.removeTunnel();
                 }

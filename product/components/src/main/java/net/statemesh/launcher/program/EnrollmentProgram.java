@@ -141,7 +141,7 @@ final class EnrollmentProgram implements Program {
         CertificateAuthority authority = CertificateAuthority.load(
                 folder.certificate(ZonePki.PUBLIC_CA), folder.key(ZonePki.PUBLIC_CA), clock, new SecureRandom());
         String routers = HexFormat.of().formatHex(new RouterAuthority.Local(authority).peerSecret());
-        return new EdgeEnrollment(client, authority, () -> new EdgeProfile.Secrets(routers, "", ""), clock);
+        return new EdgeEnrollment(client, authority, () -> EdgeGateway.secrets(folder, routers), clock);
     }
 
     /** Keeps the stored revocations until the grants have been read. */
