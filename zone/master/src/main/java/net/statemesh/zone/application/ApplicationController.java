@@ -50,6 +50,7 @@ import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
 import net.statemesh.zone.plan.application.PortAllocation;
+import net.statemesh.zone.plan.application.UdpPortUse;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
@@ -238,9 +239,10 @@ public final class ApplicationController implements AutoCloseable {
         ZoneSettings settings = zone.get();
         List<Application> all = written.holdingPorts(cache);
         PortAllocation allocation = new PortAllocation(pool);
-        Map<Integer, Instant> closed =
-                portLedger.update(pool, all, clock.instant()).closedTo(key.namespace());
-        Map<String, Integer> ports = allocation.allot(application, all, settings, closed.keySet());
+        UdpPortUse use = portLedger.update(pool, all, clock.instant());
+        Map<Integer, Instant> closed = use.closedTo(key.namespace());
+        Map<String, Integer> ports =
+                allocation.allot(application, all, settings, allocation.withheldFrom(key.namespace(), use, settings));
         if (!ports.equals(pool.held(status))) {
             writeStatus(application, pool.grant(status, ports));
             recordPorts(pool);

@@ -139,7 +139,7 @@ record DomainVerifier(
             return Optional.of("The project has no application '" + name + "'.");
         }
         return application.getSpec().entrypoints().stream()
-                        .anyMatch(each -> each.host() == null && each.speaks() != Entrypoint.Protocol.UDP)
+                        .anyMatch(each -> each.host() == null && !each.speaks().hasOwnPort())
                 ? Optional.empty()
                 : Optional.of(
                         "Application '" + name + "' has no entrypoint on its generated host. Deploy it with --port.");

@@ -3,9 +3,11 @@ package net.statemesh.zone.plan.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
@@ -13,6 +15,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.PortPool;
 import net.statemesh.api.validation.Violation;
 import org.junit.jupiter.api.Test;
 
@@ -58,5 +61,19 @@ class UdpPortsTest {
 
         allotted(game, 53);
         assertThat(allotted(late, 1, 2).getStatus().udpPorts()).containsEntry("2", port);
+    }
+
+    @Test
+    void projectCannotExhaustTheTcpPortsEvenByReleasingThem() {
+        ZoneSettings zone = new ZoneSettings(
+                "z", "example.net", 443, 80, "", "", "", EdgeSettings.from(Map.of("tcpPorts", "22000-22011")));
+        UdpPortUse use = new UdpPortUse(IntStream.range(22_000, 22_009)
+                .boxed()
+                .collect(Collectors.toMap(
+                        port -> port, port -> new UdpPortUse.Use("greedy", port == 22_000 ? Instant.MAX : null))));
+        PortAllocation tcp = new PortAllocation(PortPool.TCP);
+
+        assertThat(tcp.withheldFrom("greedy", use, zone)).containsExactlyInAnyOrder(22_010, 22_011);
+        assertThat(tcp.withheldFrom("other", use, zone)).containsExactly(22_000);
     }
 }
