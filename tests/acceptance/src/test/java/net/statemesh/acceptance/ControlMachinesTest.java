@@ -103,8 +103,10 @@ class ControlMachinesTest {
         assertThat(machines.run(2, "statemesh zone backup /srv/second.age 2>&1"))
                 .contains("copying the ledger")
                 .doesNotContain("warning");
-        machines.eventually(2, "/var/lib/statemesh/zone/postgres/patronictl switchover ledger --force --candidate control-2 || true; "
-                + "curl -s 127.0.0.1:15431/metrics | grep '^statemesh_billing_active 1'");
+        machines.eventually(
+                2,
+                "/var/lib/statemesh/zone/postgres/patronictl switchover ledger --force --candidate control-2 || true; "
+                        + "curl -s 127.0.0.1:15431/metrics | grep '^statemesh_billing_active 1'");
         machines.eventually(2, "statemesh bill -o json | grep 'creditMicros.*5000000'");
     }
 

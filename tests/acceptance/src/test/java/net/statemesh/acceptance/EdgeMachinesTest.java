@@ -144,7 +144,9 @@ class EdgeMachinesTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     private String url() {
-        return zone().admin().kubectl("get", "application", Zone.EXAMPLE, "-o", "jsonpath={.status.urls[0]}").succeeded();
+        return zone().admin()
+                .kubectl("get", "application", Zone.EXAMPLE, "-o", "jsonpath={.status.urls[0]}")
+                .succeeded();
     }
 
     private void awaitServing() {

@@ -16,6 +16,7 @@ class FoundingMachinesTest {
     private static final int CONTROL = 1;
     private static final int VALIDATOR = 2;
     private static final int FULL_NODE = 3;
+    private static final int SECOND_CONTROL = 4;
     private static final int NODE = 5;
     private static final String IN_FILES = "cd /srv; export ETH_RPC_URL=http://127.0.0.1:8545\n";
     private static final String CREATE =
@@ -29,6 +30,7 @@ class FoundingMachinesTest {
             joinAsAFullNode(machines);
             createTheZone(machines);
             payForAnApplication(machines);
+            replicateTheLedger(machines);
         }
     }
 
@@ -94,5 +96,18 @@ class FoundingMachinesTest {
         new BareZone(machines).deploy(CONTROL, "statemesh", "shop", "");
         machines.eventually(
                 CONTROL, "statemesh wallet balance --key /srv/wallet.key -o json | grep -E '\"heldMicros\" *: *[1-9]'");
+    }
+
+    private static void replicateTheLedger(BareMachines machines) throws IOException {
+        machines.run(CONTROL, "statemesh zone backup /srv/join.age --no-images");
+        machines.powerOn(SECOND_CONTROL, "control-2", "control-2");
+        machines.run(SECOND_CONTROL, "statemesh zone join /srv/join.age --address 192.0.2.4" + BareMachines.BINARIES);
+        machines.eventually(
+                SECOND_CONTROL, "/var/lib/statemesh/zone/postgres/patronictl list | grep 'control-2.*Sync Standby'");
+        machines.run(CONTROL, "systemctl stop statemesh-billing statemesh-postgres");
+        machines.eventually(
+                SECOND_CONTROL,
+                "statemesh wallet balance --key /srv/wallet.key -o json | grep -E '\"heldMicros\" *: *[1-9]'");
+        machines.eventually(SECOND_CONTROL, "statemesh chain zones list -o wide | grep -F 192.0.2.4");
     }
 }

@@ -42,6 +42,13 @@ final class ControlMachineLosses extends NetworkJourney {
     void perform() throws IOException {
         setup.fund("wallet", "send", wallet.address(), dollars(DEPOSIT_MICROS));
         pay(customer);
+        step("The customer deploys.");
+        owner().ok("members", "add", wallet.address());
+        logins.forEach(login -> deployPage(login.actor(), APPLICATION, APPLICATION, "--cpu=" + MILLICORES + "m"));
+        deployPage("diary", "diary", "--volume=data:/data:320Mi");
+        awaitCallsAcross();
+// From here on, the second zone only has to carry traffic, and the new machines need its CPU time.
+remote.admin().on(Setup.CONTROL_MACHINE, "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain").succeeded();
         setup.admin()
                 .on(survivor, PASSPHRASE + "statemesh zone backup --no-images " + BACKUP)
                 .succeeded();
@@ -63,10 +70,7 @@ final class ControlMachineLosses extends NetworkJourney {
                                                             .orElse("")))
                     .succeeded();
         }
-        step("The customer deploys.");
-        owner().ok("members", "add", wallet.address());
-        logins.forEach(login -> deployPage(login.actor(), APPLICATION, APPLICATION, "--cpu=" + MILLICORES + "m"));
-        deployPage("diary", "diary", "--volume=data:/data:320Mi");
+
         for (String node : setup.zone().nodes()) {
             eventually(() -> assertThat(Shell.json(onHost(node, "/etc/statemesh/tower.json"))
                             .path("rpc"))
@@ -94,6 +98,24 @@ final class ControlMachineLosses extends NetworkJourney {
             }
         }
         assertEverySecondIsChargedOnce();
+        anEdgeMachineBecomesTheGateway();
+    }
+
+    private void anEdgeMachineBecomesTheGateway() {
+        String edge = "edge-1";
+        String invitation = "/etc/statemesh/node.invitation";
+        String address = setup.admin().ok("dev", "node", "add", edge).strip();
+        setup.admin()
+                .ok("zone", "edge", "invite", edge, onHost(edge, invitation).toString(), "--address=" + address);
+        setup.admin().on(edge, "statemesh node join --no-install " + invitation).succeeded();
+        eventually(() -> assertThat(
+                        setup.admin().on(edge, "wg show smregion peers").succeeded())
+                .isNotBlank());
+        eventually(() -> assertThat(
+                        setup.admin().on(survivor, "wg show smregion peers").succeeded())
+                .isBlank());
+        awaitCallsAcross();
+        step("The zones call each other through an edge machine.");
     }
 
     /** Everything here needs something that happens after the call has begun. */

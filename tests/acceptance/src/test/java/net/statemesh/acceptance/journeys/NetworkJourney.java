@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.acceptance.Actor;
 
-/** A customer of {@link NetworkTest}, who has one wallet and a project in each zone. The chain node that they use belongs to no zone. */
+/** A customer of a network with two zones, who has one wallet and a project in each zone. The chain node that they use belongs to no zone. */
 abstract class NetworkJourney extends Journey implements Journey.WithFinish {
     static final List<String> ZONES = List.of("local-1", "local-2");
     static final String APPLICATION = "shop";
@@ -29,6 +30,17 @@ abstract class NetworkJourney extends Journey implements Journey.WithFinish {
             logins.get(zone).admin().ok("peers", "allow", ZONES.get(1 - zone));
             logins.get(zone).actor().ok("peers", "allow", ZONES.get(1 - zone) + "/" + customer.name());
         }
+    }
+
+    /** Starts two zones with two nodes each, unless the system property {@code statemesh.zone} names the first of two that run. */
+    static Setup start(String... options) {
+        String running = System.getProperty("statemesh.zone");
+        if (running != null) {
+            return Setup.borrow(Path.of(running));
+        }
+        Setup setup = Setup.create(Engine.KUBERNETES);
+        setup.up(words(List.of("--zones=2", "--nodes=2"), options));
+        return setup;
     }
 
     /** Deposits into a zone's pot, and lets the wallet pay for the project there. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * One network on upstream Kubernetes: four validators, of which one is powered off throughout, two zones with two nodes each, and a
- * bridge. The system property {@code statemesh.zone} names the first zone of such a network that is already running.
+ * bridge.
  */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -28,11 +28,7 @@ class NetworkTest {
 
     @BeforeAll
     void start() {
-        String running = System.getProperty("statemesh.zone");
-        setup = running == null ? Setup.create(Engine.KUBERNETES) : Setup.borrow(Path.of(running));
-        if (running == null) {
-            setup.up("--zones=2", "--validators=4", "--bridge", "--nodes=2");
-        }
+        setup = NetworkJourney.start("--validators=4", "--bridge");
         setup.powerOff("validator-4");
     }
 
@@ -74,15 +70,6 @@ class NetworkTest {
         trip.perform();
         trip.verify();
         trip.finish();
-    }
-
-    @Test
-    @Order(3)
-    void theZoneOutlivesEachOfItsControlMachines() throws IOException, InterruptedException {
-        ControlMachineLosses losses = new ControlMachineLosses(setup.customer(Capability.FAILOVER));
-        losses.perform();
-        losses.verify();
-        losses.finish();
     }
 
     private String registryAndOwner() {
