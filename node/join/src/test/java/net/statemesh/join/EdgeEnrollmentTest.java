@@ -91,7 +91,7 @@ class EdgeEnrollmentTest {
         GrantStore store = new GrantStore(zone.administrator);
         assertThat(store.find("edge").flatMap(MachineEntry::grant).orElseThrow().gateway())
                 .isTrue();
-        
+
         assertThat(published()).containsExactly("127.0.0.2");
 
         edges.remove("edge");

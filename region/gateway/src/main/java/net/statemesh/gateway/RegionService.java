@@ -228,10 +228,7 @@ public final class RegionService implements AutoCloseable {
             peering.standBy(now.followed().isPresent());
         } else if (settings.isPresent()) {
             LocalZone local = new Exports(watch, config.tunnel().range())
-                    .read(
-                            config.zone(),
-                            config.regionalDomain(),
-                            edge(settings.get()));
+                    .read(config.zone(), config.regionalDomain(), edge(settings.get()));
             wanted = Optional.of(peering.reconcile(
                     local,
                     registry.orElse(peering.state().registry()),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.cluster.service.Service;
@@ -45,8 +45,10 @@ final class EdgeProgram implements Program {
 
     @Override
     public List<ProcessDefinition> onEdgeMachine(EdgeMachine machine) {
-        ProcessDefinition own = ProcessDefinition.ofRole(name(), "StateMesh edge service", name()).sharing(SharedProcess.MACHINE).startingWithMesh();
-return Stream.concat(Stream.of(own), EdgeGateway.of(machine).stream()).toList();
+        ProcessDefinition own = ProcessDefinition.ofRole(name(), "StateMesh edge service", name())
+                .sharing(SharedProcess.MACHINE)
+                .startingWithMesh();
+        return Stream.concat(Stream.of(own), EdgeGateway.of(machine).stream()).toList();
     }
 
     private static void run(NodePaths paths) throws IOException, InterruptedException {

@@ -25,7 +25,6 @@ import net.statemesh.identity.Subject;
 import net.statemesh.ingress.tls.RouterAuthority;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
-import net.statemesh.join.protocol.EdgeProfile;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;

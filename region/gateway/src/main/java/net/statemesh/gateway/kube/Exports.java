@@ -189,7 +189,8 @@ public final class Exports {
 
     private List<Offer.Target> targets(Application application) {
         List<Integer> ports = application.getSpec().entrypoints().stream()
-                .filter(entrypoint -> entrypoint.host() == null && !entrypoint.speaks().hasOwnPort())
+                .filter(entrypoint ->
+                        entrypoint.host() == null && !entrypoint.speaks().hasOwnPort())
                 .map(Entrypoint::port)
                 .filter(Offer::isPort)
                 .distinct()
