@@ -23,11 +23,6 @@ import net.statemesh.machine.AtomicFile;
  */
 public record PatroniMember(PostgresServer server, String name, String address, List<String> peers) {
     private static final String CONFIG = "patroni.yml";
-    private static final List<String> REWIND_FUNCTIONS = List.of(
-            "pg_ls_dir(text, boolean, boolean)",
-            "pg_stat_file(text, boolean)",
-            "pg_read_binary_file(text)",
-            "pg_read_binary_file(text, bigint, bigint, boolean)");
 
     /** Where Patroni keeps its state, and the PEM files with which it gets there. */
     public record Store(
@@ -79,10 +74,8 @@ public record PatroniMember(PostgresServer server, String name, String address, 
         server.runAlone(server.visible("data"), """
                 do $$ begin create role replicator; exception when duplicate_object then null; end $$
                 alter role replicator login replication password '%s'
-                grant execute on function %s to replicator
                 grant pg_read_all_stats to %s
-                """.formatted(
-                        replicationPassword, String.join(", ", REWIND_FUNCTIONS), server.database()));
+                """.formatted(replicationPassword, server.database()));
     }
 
     /** Writes Patroni's files, and the script {@code patronictl} for the administrator. */
@@ -147,6 +140,10 @@ public record PatroniMember(PostgresServer server, String name, String address, 
                         list(peers.stream()));
     }
 
+    /**
+     * A former primary copies the data again. If a second failover interrupts pg_rewind, Patroni starts the half-rewritten
+     * data, which never recovers. Patroni still uses the rewind user to compare timelines.
+     */
     private String serverSettings(int majorVersion, String password) throws IOException {
         Stream<String> access = Stream.concat(
                 Stream.of(
@@ -163,8 +160,8 @@ public record PatroniMember(PostgresServer server, String name, String address, 
                   bin_dir: "%3$s"
                   database: template1
                   use_unix_socket: true
-                  use_pg_rewind: true
-                  remove_data_directory_on_rewind_failure: true
+                  use_pg_rewind: false
+                  remove_data_directory_on_diverged_timelines: true
                   basebackup: {checkpoint: fast}
                   authentication:
                     superuser: {username: postgres}
