@@ -47,8 +47,12 @@ final class ControlMachineLosses extends NetworkJourney {
         logins.forEach(login -> deployPage(login.actor(), APPLICATION, APPLICATION, "--cpu=" + MILLICORES + "m"));
         deployPage("diary", "diary", "--volume=data:/data:320Mi");
         awaitCallsAcross();
-// From here on, the second zone only has to carry traffic, and the new machines need its CPU time.
-remote.admin().on(Setup.CONTROL_MACHINE, "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain").succeeded();
+        // From here on, the second zone only has to carry traffic, and the new machines need its CPU time.
+        remote.admin()
+                .on(
+                        Setup.CONTROL_MACHINE,
+                        "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain")
+                .succeeded();
         setup.admin()
                 .on(survivor, PASSPHRASE + "statemesh zone backup --no-images " + BACKUP)
                 .succeeded();
