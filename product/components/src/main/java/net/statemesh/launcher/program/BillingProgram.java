@@ -21,7 +21,6 @@ import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.role.Role;
-import net.statemesh.launcher.up.Progress;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.metering.zone.MeteringObjects;
 
