@@ -105,14 +105,7 @@ public final class Ledger {
 
     /** Returns a view of the chain that renews the lease before each transaction, so that a deposed settler sends none. */
     public Chain fence(Chain chain) {
-        return new Chain(
-                (method, params) -> {
-                    if (method.equals("eth_sendRawTransaction")) {
-                        lease.ifPresent(LedgerLease::renew);
-                    }
-                    return chain.rpc().exchange(method, params);
-                },
-                chain.tag());
+        return chain.guardedBy(() -> lease.ifPresent(LedgerLease::renew));
     }
 
     public <T> T read(Function<Sql, T> work) {

@@ -44,6 +44,18 @@ public record Chain(Rpc rpc, String tag) {
         return new Chain(rpc, Hex.quantity(number));
     }
 
+    /** Returns a view that runs a check before it sends each transaction. A check that throws prevents the transaction. */
+    public Chain guardedBy(Runnable check) {
+        return new Chain(
+                (method, params) -> {
+                    if (method.equals("eth_sendRawTransaction")) {
+                        check.run();
+                    }
+                    return rpc.exchange(method, params);
+                },
+                tag);
+    }
+
     public Chain finalized() {
         return new Chain(rpc, "finalized");
     }

@@ -35,6 +35,11 @@ import net.statemesh.validator.gossip.NodeKey;
 public final class ValidatorProgram implements Program {
     public static final String NAME = "validator";
 
+    /** The folder and the port of a node that {@code chain join} has installed. */
+    public static final Path FOLDER = Path.of("/var/lib/statemesh/validator");
+
+    public static final int GOSSIP_PORT = 5050;
+
     /** Traces are for whoever has the machine: on loopback and on the link to its nodes nobody else asks. */
     private static final String METHODS = "all";
 

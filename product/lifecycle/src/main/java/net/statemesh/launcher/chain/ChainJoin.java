@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.chain;
 
+import static net.statemesh.launcher.program.ValidatorProgram.FOLDER;
+import static net.statemesh.launcher.program.ValidatorProgram.GOSSIP_PORT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
@@ -34,9 +37,6 @@ import net.statemesh.validator.node.SigningLogFile;
  * @param address the host at which other nodes reach this one
  */
 public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> address, Optional<String> rpcListen) {
-    public static final Path FOLDER = Path.of("/var/lib/statemesh/validator");
-    public static final int GOSSIP_PORT = 5050;
-
     private static final Path NETWORK = Path.of("/etc/statemesh/network.json");
     private static final Path KEY = FOLDER.resolve("validator.key");
     private static final String RPC = "127.0.0.1:8545";

@@ -36,7 +36,12 @@ final class ValidatorService {
     static void start() throws IOException {
         if (Host.hasSystemd()) {
             Command.run(List.of(
-                    "chown", "--recursive", "--no-dereference", "--from=root", UNIT + ":", ChainJoin.FOLDER + "/"));
+                    "chown",
+                    "--recursive",
+                    "--no-dereference",
+                    "--from=root",
+                    UNIT + ":",
+                    ValidatorProgram.FOLDER + "/"));
             Command.run(List.of("systemctl", "enable", "--now", UNIT));
         } else {
             Host.services()

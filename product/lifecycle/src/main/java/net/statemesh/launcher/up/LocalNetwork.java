@@ -13,7 +13,6 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.LauncherErrors;
-import net.statemesh.launcher.chain.ChainJoin;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.Engine;
@@ -21,6 +20,7 @@ import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.power.NamespaceMachine;
+import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.Pot;
@@ -129,9 +129,10 @@ record LocalNetwork(ZoneFolder first, int validators) {
                 .toList();
         List<String> peers = machines.stream()
                 .map(machine -> new PeerAddress(
-                                NodeKey.in(machine.onHost(ChainJoin.FOLDER)).id(),
+                                NodeKey.in(machine.onHost(ValidatorProgram.FOLDER))
+                                        .id(),
                                 machine.node().address(),
-                                ChainJoin.GOSSIP_PORT)
+                                ValidatorProgram.GOSSIP_PORT)
                         .toString())
                 .toList();
         NetworkDescription network = DevNetwork.of(
