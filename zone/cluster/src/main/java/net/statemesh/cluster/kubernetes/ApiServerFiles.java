@@ -28,10 +28,10 @@ final class ApiServerFiles {
             omitStages: [RequestReceived]
             rules:
               - level: None
-              users: ["statemesh:patroni"]
-              namespaces: [statemesh-ledger]
-              verbs: [patch]
-            - level: None
+                users: ["statemesh:patroni"]
+                namespaces: [statemesh-ledger]
+                verbs: [patch]
+              - level: None
                 resources:
                   - {group: coordination.k8s.io}
                   - {group: authentication.k8s.io}
