@@ -2,14 +2,12 @@
 package net.statemesh.ingress;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +18,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.region.RegionalHosts;
 import net.statemesh.api.route.AddressRange;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.ingress.ProtocolListeners.Protocol;
 import net.statemesh.ingress.admin.AdminServer;
 import net.statemesh.ingress.limit.LimitSharing;
 import net.statemesh.ingress.limit.Meter;
 import net.statemesh.ingress.limit.Refusals;
 import net.statemesh.ingress.names.NameServer;
 import net.statemesh.ingress.proxy.AccessLog;
-import net.statemesh.ingress.proxy.ConnectionLimits;
-import net.statemesh.ingress.proxy.FrontInitializer;
-import net.statemesh.ingress.proxy.Http3Listener;
 import net.statemesh.ingress.proxy.PortListeners;
 import net.statemesh.ingress.proxy.ReplicaStates;
 import net.statemesh.ingress.proxy.RouterLoop;
@@ -77,18 +71,13 @@ public final class Router implements AutoCloseable {
     private final Map<EventLoop, RouterLoop> loops = new HashMap<>();
     private final ThreadPoolExecutor slowWork;
     private final Listeners listeners;
-    private final List<InetSocketAddress> httpsAddresses = new ArrayList<>();
-    private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
-    private final List<InetSocketAddress> plainAddresses = new ArrayList<>();
-    private final List<InetSocketAddress> dnsAddresses = new ArrayList<>();
-    private final List<InetSocketAddress> http3Addresses = new ArrayList<>();
     private final Meter meter;
     private final LimitSharing sharing;
     private final IssuedCertificates issued;
     private final ThreadPoolExecutor passwordWork = slowThreads("password-", 1, MAX_WAITING_PASSWORDS);
     private final UdpPorts udpPorts;
     private final PortListeners<?> tcpPorts;
-    private final ConnectionLimits connectionLimits;
+    private final ProtocolListeners protocols;
     private int tick;
     private volatile boolean listening;
     private @Nullable AdminServer admin;
@@ -125,12 +114,8 @@ public final class Router implements AutoCloseable {
                 RouterConfig.address(config.httpsListen().getFirst()).getAddress();
         udpPorts = new UdpPorts(regularLoops(), natives.datagramType(), address, routes);
         listeners = new Listeners(group, natives.frontType());
-        connectionLimits = ConnectionLimits.of(config.limits());
-        ConnectionLimits ofTcpPorts = connectionLimits.forAnotherListener();
-        tcpPorts = PortListeners.tcp(
-                routes,
-                port -> listeners.bind(
-                        new InetSocketAddress(address, port), FrontInitializer.rawTcp(loops, ofTcpPorts, port)));
+        protocols = new ProtocolListeners(config, environment, listeners, loops);
+        tcpPorts = protocols.serveTcpPorts(routes, address);
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
         routes.onEnded(_ -> udpPorts.follow());
         routes.onEnded(_ -> tcpPorts.follow());
@@ -206,10 +191,7 @@ public final class Router implements AutoCloseable {
                 slowWork,
                 maxCertificates,
                 environment.clock());
-        Stream.of(config.httpsListen(), config.httpListen(), config.plainListen(), config.dnsListen())
-                .flatMap(List::stream)
-                .map(RouterConfig::address)
-                .forEach(Listeners::requireFree);
+        protocols.requireFreePorts();
         store.restore();
         issued.restore();
         ZoneLink zone = environment.watches()
@@ -229,70 +211,26 @@ public final class Router implements AutoCloseable {
             parts.keep(Daemon.start(
                     "limit-sharing", Set.of(UncheckedIOException.class), () -> sharing.report(peers.group())));
         }
-        listen(config, contexts, connectionLimits);
-        serveNames(config, connectionLimits, watch);
+        protocols.serveHttp3(contexts, regularLoops().getFirst());
+        protocols.serveHttp(contexts, slowWork, issued);
+        serveNames(config, watch);
         followAddresses();
         listening = true;
         if (environment.sweepsItself()) {
             // The task stops with the event loop group.
             Future<?> _ = group.next().scheduleWithFixedDelay(this::sweepSafely, 1, 1, TimeUnit.SECONDS);
         }
-        LOG.info("event=router-started https={} http={} admin={}", httpsAddresses, httpAddresses, admin.address());
+        LOG.info("event=router-started https={} http={} admin={}", httpsAddresses(), httpAddresses(), admin.address());
     }
 
-    private void listen(RouterConfig config, SniContexts contexts, ConnectionLimits limits) {
-        config.http3Listen().forEach(address -> serveHttp3(RouterConfig.address(address), contexts, limits));
-        for (String address : config.httpsListen()) {
-            FrontInitializer https = FrontInitializer.https(
-                    loops, limits.forAnotherListener(), contexts, slowWork, !http3Addresses.isEmpty());
-            httpsAddresses.add(listeners.open(RouterConfig.address(address), https));
-        }
-        for (String address : config.httpListen()) {
-            FrontInitializer http =
-                    FrontInitializer.redirecting(loops, limits.forAnotherListener(), issued::thumbprint);
-            httpAddresses.add(listeners.open(RouterConfig.address(address), http));
-        }
-        for (String address : config.plainListen()) {
-            FrontInitializer plain = FrontInitializer.plain(loops, limits.forAnotherListener());
-            plainAddresses.add(listeners.open(RouterConfig.address(address), plain));
-        }
-    }
-
-    /** HTTP/3 is optional: a listener that cannot be opened is logged and not advertised. */
-    private void serveHttp3(InetSocketAddress address, SniContexts contexts, ConnectionLimits limits) {
-        ConnectionLimits own = limits.forAnotherListener();
-        try {
-            http3Addresses.add(listeners.open(
-                    address,
-                    () -> Http3Listener.bootstrap(
-                            regularLoops().getFirst(),
-                            environment.natives().datagramType(),
-                            own,
-                            contexts,
-                            environment.random())));
-        } catch (StateMeshException | LinkageError e) {
-            LOG.warn("event=no-http3 address={} cause=\"{}\"", address, e.toString());
-        }
-    }
-
-    private void serveNames(RouterConfig config, ConnectionLimits limits, @Nullable KubernetesRoutes watch) {
+    private void serveNames(RouterConfig config, @Nullable KubernetesRoutes watch) {
         Supplier<List<InetAddress>> routers = watch == null ? List::of : watch::healthyRouters;
         NameServer server = new NameServer(() -> routes.get().zone(), routers, issued::dnsProofs, meter.clients());
         server.serveRegion(watch == null ? () -> RegionalHosts.NONE : watch::regionalHosts);
         if (watch != null && !config.dnsListen().isEmpty()) {
             parts.keep(Daemon.start("router-probes", Set.of(), () -> server.probeRouters(watch.controlMachines())));
         }
-        for (String address : config.dnsListen()) {
-            InetSocketAddress bound = listeners.open(
-                    RouterConfig.address(address),
-                    FrontInitializer.of(loops, limits.forAnotherListener(), server::overTcp));
-            dnsAddresses.add(listeners.open(
-                    bound,
-                    () -> new Bootstrap()
-                            .group(group)
-                            .channel(environment.natives().datagramType())
-                            .handler(server.overUdp())));
-        }
+        protocols.serveDns(server, group);
     }
 
     private void followAddresses() {
@@ -396,25 +334,25 @@ public final class Router implements AutoCloseable {
     }
 
     public List<InetSocketAddress> http3Addresses() {
-        return List.copyOf(http3Addresses);
+        return protocols.addresses(Protocol.HTTP3);
     }
 
     public List<InetSocketAddress> dnsAddresses() {
-        return List.copyOf(dnsAddresses);
+        return protocols.addresses(Protocol.DNS);
     }
 
     /** Returns the bound HTTPS addresses in configuration order. */
     public List<InetSocketAddress> httpsAddresses() {
-        return List.copyOf(httpsAddresses);
+        return protocols.addresses(Protocol.HTTPS);
     }
 
     public List<InetSocketAddress> httpAddresses() {
-        return List.copyOf(httpAddresses);
+        return protocols.addresses(Protocol.HTTP);
     }
 
     /** Returns the addresses that serve plain HTTP without a redirect. */
     public List<InetSocketAddress> plainAddresses() {
-        return List.copyOf(plainAddresses);
+        return protocols.addresses(Protocol.PLAIN);
     }
 
     public InetSocketAddress adminAddress() {

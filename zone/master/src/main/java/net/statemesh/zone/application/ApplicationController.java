@@ -8,21 +8,17 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
-import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortPool;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.project.Project;
@@ -50,7 +46,6 @@ import net.statemesh.zone.plan.application.Claims;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
 import net.statemesh.zone.plan.application.PortAllocation;
-import net.statemesh.zone.plan.application.UdpPortUse;
 import net.statemesh.zone.plan.project.ProjectBandwidth;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.queue.Workers;
@@ -68,8 +63,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The cache lags behind the API server, so the controller overlays its own recent writes on it. Updates and pod
  * deletions carry a resource version, and a conflict requeues the application.
  *
- * <p>Four workers share a queue that gives each application to one worker at a time. Applications with a custom host or
- * a public port are also serialized by one lock, so that two of them cannot both find a host or port free.
+ * <p>Four workers share a queue that gives each application to one worker at a time.
  */
 public final class ApplicationController implements AutoCloseable {
     private static final int WORKERS = 4;
@@ -92,8 +86,7 @@ public final class ApplicationController implements AutoCloseable {
     private final RandomNames names = new RandomNames();
     private final Refusals refusals = new Refusals(System::nanoTime, new Backoff(Refusals.PAUSE, Refusals.PAUSE));
     private final WrittenApplications written = new WrittenApplications();
-    private final ReentrantLock hostGrants = new ReentrantLock();
-    private final PortLedger portLedger;
+    private final AddressGrants addresses;
     private final WorkQueue<ObjectKey> queue;
     private final Replacements replacements;
     private final Workers<ObjectKey> workers;
@@ -178,7 +171,7 @@ public final class ApplicationController implements AutoCloseable {
         this.actions = new ReplicaActions(client, events, clock);
         this.mounts = new MountWriter(client, events);
         this.admission = new AdmittedReplicas(cache, pods, written, events);
-        this.portLedger = new PortLedger(client);
+        this.addresses = new AddressGrants(client, cache, written, zone, queue, clock);
         this.releases = new WrittenReleases(cache);
         this.releaseActions = new ReleaseActions(client, events, releases);
         this.replacements = replacements;
@@ -205,9 +198,7 @@ public final class ApplicationController implements AutoCloseable {
             written.forget(key);
             releases.forget(key);
             replacements.forget(key);
-            Stream.of(PortPool.values())
-                    .filter(pool -> !pool.range(zone.get().edge()).isEmpty())
-                    .forEach(this::recordPorts);
+            addresses.recordReleasedPorts();
             return;
         }
         ApplicationStatus status = application.getStatus();
@@ -215,53 +206,8 @@ public final class ApplicationController implements AutoCloseable {
             assignId(application);
             return;
         }
-        List<Entrypoint> entrypoints = application.getSpec().entrypoints();
-        List<PortPool> pools = Stream.of(PortPool.values())
-                .filter(pool -> !pool.held(status).isEmpty()
-                        || !pool.wanted(application.getSpec()).isEmpty())
-                .toList();
-        if (pools.isEmpty() && entrypoints.stream().allMatch(entrypoint -> entrypoint.host() == null)) {
-            planAndApply(key, application, status, status.id());
-            return;
-        }
-        hostGrants.lock();
-        try {
-            if (pools.stream().allMatch(pool -> ensurePorts(pool, key, application, status))) {
-                planAndApply(key, application, status, status.id());
-            }
-        } finally {
-            hostGrants.unlock();
-        }
-    }
-
-    /** Returns whether the status has the right ports. If not, writes them, which requeues the application. */
-    private boolean ensurePorts(PortPool pool, ObjectKey key, Application application, ApplicationStatus status) {
-        ZoneSettings settings = zone.get();
-        List<Application> all = written.holdingPorts(cache);
-        PortAllocation allocation = new PortAllocation(pool);
-        UdpPortUse use = portLedger.update(pool, all, clock.instant());
-        Map<Integer, Instant> closed = use.closedTo(key.namespace());
-        Map<String, Integer> ports =
-                allocation.allot(application, all, settings, allocation.withheldFrom(key.namespace(), use, settings));
-        if (!ports.equals(pool.held(status))) {
-            writeStatus(application, pool.grant(status, ports));
-            recordPorts(pool);
-            return false;
-        }
-        if (!closed.isEmpty()
-                && allocation.missing(application, settings).findAny().isPresent()) {
-            queue.addAfter(key, Duration.between(clock.instant(), Collections.min(closed.values())));
-        }
-        return true;
-    }
-
-    private void recordPorts(PortPool pool) {
-        hostGrants.lock();
-        try {
-            portLedger.update(pool, written.holdingPorts(cache), clock.instant());
-        } finally {
-            hostGrants.unlock();
-        }
+        String id = status.id();
+        addresses.grant(key, application, status, () -> planAndApply(key, application, status, id));
     }
 
     private void planAndApply(ObjectKey key, Application application, ApplicationStatus status, String id) {
