@@ -77,13 +77,13 @@ final class OpenPot extends ResultCommand {
             names = "--bond",
             paramLabel = "AMOUNT",
             description = "Dollars that a dispute puts at stake (default: 50).")
-    private String bond = "50";
+    private String bond = Integer.toString(Terms.DEFAULT_BOND_DOLLARS);
 
     @Option(
             names = "--dispute-minutes",
             paramLabel = "N",
             description = "How long a root can be disputed (default: 45).")
-    private int disputeMinutes = 45;
+    private int disputeMinutes = Terms.DEFAULT_DISPUTE_MINUTES;
 
     @Mixin
     private final ChainOption chain = new ChainOption();

@@ -12,4 +12,6 @@ import net.statemesh.evm.type.Address;
  */
 public record Terms(Address arbiter, long disputeSeconds, long exitSeconds, long bondMicros) {
     public static final Duration DEFAULT_EXIT_DELAY = Duration.ofDays(14);
+    public static final int DEFAULT_DISPUTE_MINUTES = 45;
+    public static final int DEFAULT_BOND_DOLLARS = 50;
 }

@@ -10,6 +10,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.wallet.HexArguments;
 import net.statemesh.evm.type.Address;
+import net.statemesh.payments.contract.Terms;
 import net.statemesh.validator.NetworkFiles;
 import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.genesis.NetworkAccess;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Parameters;
                 "Write into the network file what new machines and zones need to join. The genesis hash stays the same.",
         mixinStandardHelpOptions = true)
 public final class ChainPublishCommand implements Callable<Integer> {
-    private static final long DISPUTE_SECONDS = 45 * 60;
-    private static final long BOND_MICROS = 50_000_000;
+    private static final long DISPUTE_SECONDS = Terms.DEFAULT_DISPUTE_MINUTES * 60L;
+    private static final long BOND_MICROS = Terms.DEFAULT_BOND_DOLLARS * 1_000_000L;
 
     private final Session session;
 
