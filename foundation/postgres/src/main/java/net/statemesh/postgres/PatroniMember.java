@@ -24,6 +24,16 @@ import net.statemesh.machine.AtomicFile;
 public record PatroniMember(PostgresServer server, String name, String address, List<String> peers) {
     private static final String CONFIG = "patroni.yml";
 
+    /** Patroni's own copy goes straight into the data folder, which a power loss would leave unusable. */
+    private static final String COPY_SCRIPT = """
+            for option; do case $option in --connstring=*) primary=${option#*=} ;; esac; done
+            cd "$HOME"
+            rm -rf copy
+            "$1/pg_basebackup" --pgdata=copy --checkpoint=fast --no-password --dbname="$primary"
+            mv --no-target-directory copy data
+            sync .
+            """;
+
     /** Where Patroni keeps its state, and the PEM files with which it gets there. */
     public record Store(
             String apiServer, String namespace, String cluster, Path authority, Path certificate, Path key) {}
@@ -90,6 +100,7 @@ public record PatroniMember(PostgresServer server, String name, String address, 
                 clusters: [{name: local, cluster: {server: "%1$s", certificate-authority: "%2$s/ca.crt"}}]
                 users: [{name: local, user: {client-certificate: "%2$s/client.crt", client-key: "%2$s/client.key"}}]
                 """.formatted(store.apiServer(), server.visible("")));
+        write("copy.sh", COPY_SCRIPT);
         write(CONFIG, patroniSettings(store, replicationPassword) + serverSettings(majorVersion, replicationPassword));
         String script = command("/usr/bin/patronictl", "-c", server.visible(CONFIG)).stream()
                 .map(word -> "'" + word.replace("'", "'\\''") + "'")
@@ -162,7 +173,8 @@ public record PatroniMember(PostgresServer server, String name, String address, 
                   use_unix_socket: true
                   use_pg_rewind: false
                   remove_data_directory_on_diverged_timelines: true
-                  basebackup: {checkpoint: fast}
+                  create_replica_methods: [copy]
+                  copy: {command: "sh -e %2$s/copy.sh %3$s"}
                   authentication:
                     superuser: {username: postgres}
                     replication: {username: replicator, password: "%4$s"}

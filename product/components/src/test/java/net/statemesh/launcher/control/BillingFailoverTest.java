@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -123,8 +124,12 @@ class BillingFailoverTest {
         ControlLedger.requireCopyBesides(api, first.control().record().self());
         assertPatroniIsConfined(first);
 
-        loseAndRecover(holder("sync_standby"), first);
-        loseAndRecover(first, holder("sync_standby"));
+        Machine standby = holder("sync_standby");
+        lose(standby, first);
+        leaveAnInterruptedCopy(standby);
+        recover(standby);
+        lose(first, holder("sync_standby"));
+        recover(first);
         partitionThePrimary();
         restoreOnAStandby();
     }
@@ -162,12 +167,21 @@ class BillingFailoverTest {
         assertThat(BillingRecord.in(first.control().folder())).contains(changed);
     }
 
-    private void loseAndRecover(Machine lost, Machine primary) throws IOException {
+    /** pg_basebackup writes the control file last. */
+    private static void leaveAnInterruptedCopy(Machine machine) throws IOException {
+        Path server = machine.control().home("postgres").resolve("server");
+        Files.delete(Files.move(server.resolve("data"), server.resolve("copy")).resolve("global/pg_control"));
+    }
+
+    private void lose(Machine lost, Machine primary) throws IOException {
         useAnHour();
         lost.services().powerOff();
         useAnHour();
         assertActive(primary);
         assertSettled(primary);
+    }
+
+    private void recover(Machine lost) throws IOException {
         lost.services().powerOn(LedgerLab.BRIDGE);
         assertReplicated();
     }
