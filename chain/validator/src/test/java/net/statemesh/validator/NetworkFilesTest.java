@@ -3,6 +3,7 @@ package net.statemesh.validator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -102,6 +103,26 @@ class NetworkFilesTest {
 
         NetworkFiles.write(file, NETWORK.with(NetworkFiles.recovery(file, NETWORK, halted(), List.of(2L))));
         assertThat(NetworkFile.readAccess(file)).isEqualTo(access);
+    }
+
+    @Test
+    void mistakesAroundThePeersAreNamed() throws IOException {
+        String json = NetworkFile.toJson(NETWORK);
+        for (var mistake : Map.of(
+                        json + json, "more text follows",
+                        "{\"peer\": []," + json.substring(1), "peers, protocolVersion",
+                        "{\"peers\": [\"" + "a".repeat(64) + "@0.0.0.0:5050\"]," + json.substring(1),
+                                "wildcard address")
+                .entrySet()) {
+            Files.writeString(file, mistake.getKey());
+            assertThatThrownBy(() -> NetworkFile.readChecked(file))
+                    .isInstanceOfSatisfying(
+                            StateMeshException.class,
+                            e -> assertThat(e.evidence())
+                                    .singleElement()
+                                    .asString()
+                                    .contains(mistake.getValue()));
+        }
     }
 
     @Test

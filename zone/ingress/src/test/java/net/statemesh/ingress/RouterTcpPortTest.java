@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.application.Entrypoint;
@@ -63,6 +64,15 @@ class RouterTcpPortTest extends RoutedTest {
         }
     }
 
+    private byte[] bytesBeforeTheEnd() throws IOException {
+        try {
+            return exchange("");
+        } catch (SocketException reset) {
+            assertThat(reset).isNotInstanceOf(ConnectException.class);
+            return new byte[0];
+        }
+    }
+
     /** The greeting must not wait for bytes from the client (traefik#7730). */
     @Test
     void serverSendsFirstAndItsBytesAreMetered() throws IOException {
@@ -75,6 +85,16 @@ class RouterTcpPortTest extends RoutedTest {
             assertThat(client.in.readAllBytes()).asString().isEqualTo("QUIT");
         }
         assertThat(fixture.router().takeDeliveredBytes().values()).containsExactly(GREETING.length() + 4L);
+    }
+
+    @Test
+    void aFailureIsAResetAndNotAnEmptyResponse() {
+        serve(RouterFixture.claim(
+                host, "/", Handling.of(Entrypoint.Protocol.RAWTCP, null, RulesJson.read("{}")), FreePorts.one()));
+
+        assertThatThrownBy(() -> exchange(""))
+                .isInstanceOf(SocketException.class)
+                .isNotInstanceOf(ConnectException.class);
     }
 
     @Test
@@ -98,7 +118,7 @@ class RouterTcpPortTest extends RoutedTest {
             Handling guarded = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read(guard));
             serve(raw("{}"), RouterFixture.claim(RouterFixture.SHOP, "/admin", guarded, replica.port()));
 
-            assertThat(exchange("")).isEmpty();
+            assertThat(bytesBeforeTheEnd()).isEmpty();
         }
         assertThat(replica.connections).hasValue(0);
     }

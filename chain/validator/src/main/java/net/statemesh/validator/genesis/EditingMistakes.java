@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.contracts.AddressChecksum;
 
 /** Finds and explains the mistakes that people make when they edit a network file. */
@@ -50,8 +51,13 @@ final class EditingMistakes {
                 + switch (refusal) {
                     case UnrecognizedPropertyException unknown ->
                         "the field is unknown; accepted: "
-                                + unknown.getKnownPropertyIds().stream()
-                                        .map(Object::toString)
+                                + Stream.concat(
+                                                unknown.getKnownPropertyIds().stream()
+                                                        .map(Object::toString),
+                                                NetworkAccess.FIELDS.stream()
+                                                        .filter(_ -> refusal.getPath()
+                                                                        .size()
+                                                                == 1))
                                         .sorted()
                                         .collect(Collectors.joining(", "));
                     case MismatchedInputException _ when value.isMissingNode() -> "the field is missing";

@@ -4,6 +4,7 @@ package net.statemesh.validator.genesis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.evm.type.Address;
 import net.statemesh.validator.gossip.PeerAddress;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
     public static final NetworkAccess NONE = new NetworkAccess(List.of(), null);
+    static final List<String> FIELDS = List.of("peers", "billing");
     private static final int MAX_PEERS = 32;
 
     /** The terms with which a new zone opens its pot. */
@@ -47,6 +49,12 @@ public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
                 .map(peer -> PeerAddress.of(peer).toString())
                 .distinct()
                 .toList();
+        for (String peer : peers) {
+            if (Set.of("0.0.0.0", "::").contains(PeerAddress.of(peer).host())) {
+                throw new IllegalArgumentException(
+                        "'" + peer + "' has a wildcard address; use one that other machines can reach");
+            }
+        }
     }
 
     /** Returns the peers of both lists. A node that is in both gets its newer address. */

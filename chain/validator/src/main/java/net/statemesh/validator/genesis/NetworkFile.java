@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
@@ -135,7 +136,9 @@ public final class NetworkFile {
             throw wrong(
                     file,
                     (e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ")
-                            + e.getOriginalMessage());
+                            + (e instanceof MismatchedInputException
+                                    ? "more text follows the JSON object"
+                                    : e.getOriginalMessage()));
         } catch (IOException e) {
             throw wrong(file, Files.notExists(file) ? "the file does not exist" : e.toString());
         }
@@ -144,7 +147,7 @@ public final class NetworkFile {
     private static NetworkDescription describe(Path file, ObjectNode fields, ObjectReader reader) {
         requireInRange(file, "", fields);
         NetworkAccess _ = access(file, fields, reader);
-        fields.remove(List.of("peers", "billing"));
+        fields.remove(NetworkAccess.FIELDS);
         fields.putIfAbsent("towers", fields.nullNode()); // Version 1 had no towers.
         fields.putIfAbsent("protocolVersion", fields.numberNode(Protocol.V1));
         fields.putIfAbsent("recoveries", fields.arrayNode());

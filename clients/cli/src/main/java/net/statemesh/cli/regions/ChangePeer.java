@@ -4,6 +4,7 @@ package net.statemesh.cli.regions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.api.SystemNames;
@@ -147,6 +148,12 @@ final class ChangePeer implements Callable<Integer> {
         Optional<JsonNode> present = api.find(path);
         JsonNode peers = present.orElse(JsonNodeFactory.instance.missingNode()).path("data");
         boolean granted = shareDomain ? peers.path(key).asText().equals(RegionNames.SHARE_DOMAIN) : peers.has(key);
+        if (Objects.equals(relayMegabits, 0) && !peers.has(key)) {
+            throw RegionErrors.error(
+                    RegionErrors.INVALID,
+                    "--relay 0 ends the relaying, but '" + peer + "' is not a peer of this zone.",
+                    "statemesh peers list");
+        }
         if (granted == allow) {
             return false;
         }

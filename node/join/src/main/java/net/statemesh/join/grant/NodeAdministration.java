@@ -49,7 +49,10 @@ public final class NodeAdministration {
                         EnrollmentErrors.NAME_TAKEN,
                         "the zone already has a machine named '" + name + "'.",
                         "choose another name",
-                        "or remove that node: statemesh node revoke " + name);
+                        (entry.edgeAddress().isPresent()
+                                        ? "or remove it: statemesh zone edge remove "
+                                        : "or remove that node: statemesh node revoke ")
+                                + name);
             }
             requireNoEdgeCertificate(entry);
             entry.terms().ifPresent(before -> requireReusable(name, before, terms));

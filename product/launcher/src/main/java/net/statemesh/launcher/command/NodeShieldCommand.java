@@ -112,7 +112,11 @@ public final class NodeShieldCommand implements Callable<Integer> {
 
     private void report(String defaultPorts) {
         session.console()
-                .done("shielded  " + name + ", ports " + (ports.isEmpty() ? defaultPorts : String.join(",", ports)));
+                .done("shielded  " + name + ", ports " + (ports.isEmpty() ? defaultPorts : String.join(",", ports))
+                        + (blocked.isEmpty() ? "" : ", blocking " + String.join(",", blocked))
+                        + (packetsPerSecond == 0
+                                ? ""
+                                : ", at most " + packetsPerSecond + " packets per second from each client"));
     }
 
     private static String table(Map<Shield.Outcome, Long> counts) {

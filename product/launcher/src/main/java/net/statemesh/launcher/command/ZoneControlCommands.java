@@ -123,6 +123,10 @@ public final class ZoneControlCommands {
                 }
                 if (confirmation.given(session, "Remove the control machine " + name + "?")) {
                     peers.remove(member);
+                    session.console()
+                            .progress("  If " + name
+                                    + " still runs, stop its services there: sudo statemesh zone control reset\n  Then erase its disk, which has the zone's keys, and remove "
+                                    + member.address() + " from your DNS records.");
                 }
             }
             return 0;

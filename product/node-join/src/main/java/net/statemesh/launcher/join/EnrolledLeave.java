@@ -53,7 +53,10 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
             cleanEdge(services);
         }
         forget();
-        steps.done("machine", "has left " + membership.zone() + "; its keys stay in " + Places.TOWER);
+        steps.done(
+                "machine",
+                "has left " + membership.zone()
+                        + (Files.exists(Places.TOWER) ? "; its keys stay in " + Places.TOWER : ""));
     }
 
     private void drain(NodeFolder folder) throws InterruptedException {

@@ -43,7 +43,7 @@ public record Membership(String zone, String node, List<String> rpc, String oper
                     JoinErrors.JOINED_OTHERWISE,
                     "this machine is " + node + " in " + zone + ", and cannot be " + askedNode + " in " + askedZone
                             + " as well.",
-                    "leave first, which deregisters its tower: statemesh node leave");
+                    "leave first, which deregisters a node's tower: statemesh node leave");
         }
     }
 }

@@ -21,7 +21,11 @@ final class RegionsJourney extends Journey {
         here = setup.file("zone.json").path("name").asText();
         remote = new Customer(setup, customer.name(), setup.secondZone()).register();
         there = json(remote.admin(), "status").path("zone").asText();
-        customer.admin().ok("peers", "allow", there);
+        assertThat(customer.admin()
+                        .statemesh("peers", "allow", "mistyped", "--relay=0")
+                        .err())
+                .contains("is not a peer");
+        customer.admin().ok("peers", "allow", there, "--relay=10");
         remote.admin().ok("peers", "allow", here);
         deployPage("web", "from " + here);
         deployPage(remote.actor(), "web", "from " + there);

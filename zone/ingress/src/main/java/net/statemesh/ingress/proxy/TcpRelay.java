@@ -232,6 +232,11 @@ final class TcpRelay extends SweptHandler {
     private void fail(Failure failure) {
         status = failure.status();
         isOver = true;
+        if (route.handling().protocol() == Entrypoint.Protocol.RAWTCP
+                && context().channel().isOpen()) {
+            // Without a reset, the client would take the failure for the end of the response.
+            context().channel().config().setOption(ChannelOption.SO_LINGER, 0);
+        }
         closeChannel();
     }
 

@@ -16,6 +16,7 @@ import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Stores certificates on disk, one file pair per host. It issues a new one if the stored one is missing, damaged, from
@@ -93,10 +94,12 @@ public final class HostCertificates {
     private Identity issue(List<String> names) {
         Identity made = authority.issue(new AlternativeNames(names, List.of()));
         made.store(file(names, CERTIFICATE), file(names, KEY));
-        LOG.info(
-                "event=certificate-made host={} until={}",
-                names.getFirst(),
-                made.certificate().getNotAfter().toInstant());
+        // A remote authority is also used by `node join`, whose log is the terminal.
+        LOG.atLevel(authority.isRemote() ? Level.DEBUG : Level.INFO)
+                .log(
+                        "event=certificate-made host={} until={}",
+                        names.getFirst(),
+                        made.certificate().getNotAfter().toInstant());
         forgetOldest();
         return made;
     }
