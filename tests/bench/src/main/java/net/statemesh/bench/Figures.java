@@ -31,6 +31,13 @@ public final class Figures {
         out.flush();
     }
 
+    /** Prints the minimum, the median and the maximum of several rounds. */
+    public void rounds(String name, double[] values, String unit) {
+        figure(name + "-min", Arrays.stream(values).min().orElseThrow(), unit);
+        figure(name + "-median", median(values), unit);
+        figure(name + "-max", Arrays.stream(values).max().orElseThrow(), unit);
+    }
+
     /** The one in the middle, or after it where there are two. */
     public static double median(double[] values) {
         double[] sorted = values.clone();

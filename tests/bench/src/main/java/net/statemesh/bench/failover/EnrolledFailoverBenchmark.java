@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.bench.failover;
 
-import java.util.stream.Stream;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 
@@ -14,10 +13,6 @@ public final class EnrolledFailoverBenchmark implements Benchmark {
 
     @Override
     public void run(Figures out) throws Exception {
-        Stream<String> binaries =
-                Stream.ofNullable(System.getProperty("statemesh.binaries")).map(folder -> "--binaries=" + folder);
-        String[] options =
-                Stream.concat(Stream.of("--engine=kubernetes"), binaries).toArray(String[]::new);
-        new Losses(name(), () -> new PackagedZone(options)).run(out);
+        new Losses(name(), () -> new PackagedZone(PackagedZone.onKubernetes())).run(out);
     }
 }

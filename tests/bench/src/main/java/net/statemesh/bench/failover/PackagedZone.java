@@ -9,19 +9,27 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Json;
 
 /** A zone of {@code statemesh up}. */
 final class PackagedZone implements LossyZone {
+    static final Optional<String> BINARIES =
+            Optional.ofNullable(System.getProperty("statemesh.binaries")).map("--binaries="::concat);
+
     private final Product product = new Product();
     private final JsonNode started;
 
+    /** It has no elections, because a node that loses its power again and again would be jailed. */
     PackagedZone(String... options) throws IOException {
+        this(List.of("--no-elections", "--no-billing"), options);
+    }
+
+    private PackagedZone(List<String> features, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "up",
-                "--no-elections", // a node that loses its power again and again would be jailed
-                "--no-billing",
                 "--detach",
                 "--https-port",
                 Integer.toString(FreePorts.one()),
@@ -29,8 +37,19 @@ final class PackagedZone implements LossyZone {
                 Integer.toString(FreePorts.one()),
                 "-o",
                 "json"));
+        arguments.addAll(features);
         arguments.addAll(List.of(options));
         started = product.statemesh(arguments.toArray(String[]::new));
+    }
+
+    static PackagedZone withBilling(String... options) throws IOException {
+        return new PackagedZone(List.of(), options);
+    }
+
+    static String[] onKubernetes(String... options) {
+        return Stream.of(Stream.of("--engine=kubernetes"), BINARIES.stream(), Stream.of(options))
+                .flatMap(each -> each)
+                .toArray(String[]::new);
     }
 
     Product product() {

@@ -70,7 +70,7 @@ public final class RegionBenchmark implements Benchmark {
         }
     }
 
-    private static LabPod connect(LabZone zone, LabZone other) throws Exception {
+    static LabPod connect(LabZone zone, LabZone other) throws Exception {
         zone.seeRegistry(zone.entry, other.entry);
         LabPod pod = zone.project("shop");
         zone.allow(SystemNames.NAMESPACE, other.name);
