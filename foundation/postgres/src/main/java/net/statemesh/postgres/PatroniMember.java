@@ -47,11 +47,11 @@ public record PatroniMember(PostgresServer server, String name, String address, 
     public static Map<String, Object> clusterSettings(boolean isStrict) {
         return Map.of(
                 "ttl",
-                15,
+                20,
                 "loop_wait",
                 2,
                 "retry_timeout",
-                6,
+                9,
                 "master_start_timeout",
                 10,
                 "synchronous_mode",
