@@ -17,6 +17,7 @@ import net.statemesh.billing.api.MemberLinks;
 import net.statemesh.billing.api.ProjectAccounts;
 import net.statemesh.billing.api.Routes;
 import net.statemesh.billing.escrow.Accounting;
+import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.billing.escrow.Escrow;
 import net.statemesh.billing.escrow.LeavesFolder;
 import net.statemesh.billing.funds.FundsController;
@@ -95,6 +96,10 @@ public final class BillingService implements AutoCloseable, MeterBinder {
         return setsUpChain && accounting.settlement().isEmpty()
                 ? Optional.of(accounting.problem().orElse("it is deploying the payment contracts"))
                 : Optional.empty();
+    }
+
+    public AccountingProgress progress() {
+        return accounting.progress();
     }
 
     @Override

@@ -59,6 +59,7 @@ public final class Accounting implements AutoCloseable {
     private volatile Optional<String> failure = Optional.empty();
     private volatile Optional<String> debt = Optional.empty();
     private volatile long accountedUntil = -1;
+    private volatile long settlingAt;
     private OptionalLong awaitedBlock = OptionalLong.empty();
 
     /**
@@ -107,6 +108,22 @@ public final class Accounting implements AutoCloseable {
                 .or(() -> debt);
     }
 
+    /** Never blocks, even while the database or the chain hangs. */
+    public AccountingProgress progress() {
+        long now = clock.instant().getEpochSecond();
+        return new AccountingProgress(
+                now - Math.max(startedAt, accountedUntil),
+                failure.or(this::missingUsage).orElse(""),
+                now - Math.max(startedAt, settlingAt),
+                settlementProblem().orElse(""));
+    }
+
+    private Optional<String> settlementProblem() {
+        return settlement()
+                .map(running -> running.problem().or(() -> debt))
+                .orElse(Optional.of("Billing is not connected to the zone's pot."));
+    }
+
     private Optional<String> missingUsage() {
         long since = Math.max(startedAt, usage.completeUntil().getAsLong());
         return clock.instant().getEpochSecond() - since > MAX_USAGE_DELAY_SECONDS
@@ -124,6 +141,9 @@ public final class Accounting implements AutoCloseable {
     }
 
     private Duration turn() {
+        if (settlementProblem().isEmpty()) {
+            settlingAt = clock.instant().getEpochSecond();
+        }
         try {
             PotLink known = link;
             account(known == null ? connect() : known);

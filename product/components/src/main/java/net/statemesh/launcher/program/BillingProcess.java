@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import net.statemesh.api.price.PriceListReader;
 import net.statemesh.billing.BillingConfig;
 import net.statemesh.billing.BillingObjects;
 import net.statemesh.billing.BillingService;
+import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.billing.escrow.Escrow;
 import net.statemesh.billing.ledger.LedgerLease;
 import net.statemesh.client.KeyFile;
@@ -34,6 +36,7 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.role.RolePages;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.postgres.Database;
@@ -82,7 +85,7 @@ record BillingProcess(
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
                 BillingService service = new BillingService(config(files, database), client, Clock.systemUTC());
-                Parts _ = pages(database, service::missing, service)) {
+                Parts _ = pages(database, service::missing, progress(service), service)) {
             life.untilSignalled();
         }
     }
@@ -95,12 +98,12 @@ record BillingProcess(
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
                 BillingElection election = new BillingElection(config, files, address)) {
             Optional<LedgerLease> lease;
-            try (Parts _ = pages(database, election::missing, election)) {
+            try (Parts _ = pages(database, election::missing, Map.of(), election)) {
                 lease = election.await(life);
             }
             if (lease.isPresent()) {
                 try (BillingService service = new BillingService(config, client, Clock.systemUTC(), lease);
-                        Parts _ = pages(database, service::missing, service, election)) {
+                        Parts _ = pages(database, service::missing, progress(service), service, election)) {
                     election.hold(life);
                 }
             }
@@ -115,15 +118,24 @@ record BillingProcess(
         return isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1);
     }
 
-    private static Parts pages(LedgerDatabase database, Supplier<Optional<String>> missing, MeterBinder... meters)
+    private static Map<String, Supplier<StatusPages.Page>> progress(BillingService service) {
+        return Map.of(
+                AccountingProgress.PATH,
+                () -> new StatusPages.Page(200, "application/json", Json.text(service.progress())));
+    }
+
+    private static Parts pages(
+            LedgerDatabase database,
+            Supplier<Optional<String>> missing,
+            Map<String, Supplier<StatusPages.Page>> more,
+            MeterBinder... meters)
             throws IOException {
-        return RolePages.serve(
-                RolePages.onLoopback(statusPort(database)),
-                Map.of("/readyz", () -> {
-                    Optional<String> problem = missing.get();
-                    return StatusPages.Page.verdict(problem.isEmpty(), problem.orElse("ready"));
-                }),
-                meters);
+        Map<String, Supplier<StatusPages.Page>> pages = new HashMap<>(more);
+        pages.put("/readyz", () -> {
+            Optional<String> problem = missing.get();
+            return StatusPages.Page.verdict(problem.isEmpty(), problem.orElse("ready"));
+        });
+        return RolePages.serve(RolePages.onLoopback(statusPort(database)), pages, meters);
     }
 
     /** Each attempt reads the administrator's certificate again, because a machine renews an expired one while it boots. */

@@ -76,6 +76,7 @@ final class MasterAssembly {
                         .serve(prometheus, site.rootAddress()));
             }
             parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
+            parts.keep(HealthAssembly.inLocalZone(site));
             server.metrics().add(master.figures());
             life.untilSignalledOrFailed(master.ready());
         }

@@ -24,7 +24,7 @@ public final class Host {
     /** The role of the process that replaces systemd on a machine without it. */
     public static final String SUPERVISOR_ROLE = "host-supervisor";
 
-    private static final Path SERVICES = Path.of("/var/lib/statemesh/services");
+    static final Path SERVICES = Path.of("/var/lib/statemesh/services");
 
     private Host() {}
 

@@ -42,6 +42,11 @@ public final class ProcessTable {
         return !isZombie || Integer.parseInt(field(stat, THREADS_FIELD)) > 1;
     }
 
+    /** Whether a signal such as SIGSTOP has suspended the process. */
+    public static boolean isSuspended(long pid) {
+        return statField(pid, STATE_FIELD).filter("T"::equals).isPresent();
+    }
+
     /** Processor time used since its start, in clock ticks (100 a second). */
     public static OptionalLong cpuTicks(long pid) {
         Optional<String> user = statField(pid, USER_TICKS_FIELD);
