@@ -8,7 +8,7 @@ import net.statemesh.cli.output.ErrorPage;
 
 /** The entry point of the portable archive. It has every command that only talks to a zone or a chain. */
 public final class PortableMain {
-    private static final Set<String> LINUX_COMMANDS = Set.of("up", "down", "status", "doctor", "trust", "dev");
+    private static final Set<String> LINUX_COMMANDS = Set.of("up", "down", "doctor", "support-bundle", "trust", "dev");
 
     private PortableMain() {}
 

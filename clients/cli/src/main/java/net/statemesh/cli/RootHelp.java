@@ -14,7 +14,7 @@ final class RootHelp {
     private record Topic(String title, List<String> commands) {}
 
     private static final int INDENT = 2;
-    private static final int NAME_WIDTH = 14;
+    private static final int NAME_WIDTH = 18;
 
     private static final List<Topic> TOPICS = List.of(
             new Topic(
@@ -24,7 +24,8 @@ final class RootHelp {
                     "Projects and access",
                     List.of("login", "logout", "console", "projects", "members", "audit", "users", "tokens")),
             new Topic("Billing", List.of("bill", "prices", "wallet", "settlement", "bridge")),
-            new Topic("Local zone", List.of("up", "down", "status", "doctor", "trust", "dev")),
+            new Topic("Local zone", List.of("up", "down", "trust", "dev")),
+            new Topic("Health", List.of("status", "doctor", "support-bundle")),
             new Topic("Nodes and zones", List.of("node", "zone", "zones", "regions", "peers")),
             new Topic("Chain", List.of("chain", "towers", "vdf")));
 

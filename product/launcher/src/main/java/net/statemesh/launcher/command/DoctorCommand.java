@@ -11,6 +11,8 @@ import net.statemesh.launcher.doctor.Finding;
 import net.statemesh.launcher.doctor.Finding.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** {@code statemesh doctor}: exit code 0 when nothing keeps a zone from working, else 2. */
 @Command(mixinStandardHelpOptions = true)
@@ -18,6 +20,9 @@ public final class DoctorCommand implements Callable<Integer> {
     private static final int SOMETHING_IS_BAD = 2;
 
     private final Session session;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -30,10 +35,10 @@ public final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         String searchPath = session.environment().variables().getOrDefault("PATH", "");
         List<Finding> findings = new Doctor(
-                        ZoneChoice.existing(session),
+                        ZoneChoice.ofAnyKind(session),
                         searchPath,
                         Clock.systemUTC().instant())
-                .examine();
+                .examine(ZoneChoice.toCheck(session, command));
         if (output.format().isDocument()) {
             session.console().result(Documents.render(output.format(), findings));
         } else {

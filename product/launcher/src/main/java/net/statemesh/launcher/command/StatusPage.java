@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.status.HealthPage;
 import net.statemesh.launcher.status.VolumeSummary;
 import net.statemesh.launcher.status.ZoneStatus;
 import net.statemesh.launcher.status.ZoneStatus.ComponentStatus;
@@ -45,7 +46,10 @@ final class StatusPage {
             console.result("volume " + volume.line() + (volume.trouble().isEmpty() ? "" : "\n  ! " + volume.trouble()));
         }
         status.isolationWarnings().forEach(warning -> console.result("  ! " + warning));
-        status.problems().forEach(problem -> console.result("  ! " + problem));
+        status.otherProblems().forEach(problem -> console.result("  ! " + problem));
+        if (!status.checks().isEmpty()) {
+            new HealthPage(console).print(status.checks());
+        }
     }
 
     private String row(String format, ComponentStatus component) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.doctor;
 
+import net.statemesh.cli.health.Check;
+
 /**
  * One thing that was looked at.
  *
@@ -14,6 +16,15 @@ public record Finding(String subject, Verdict verdict, String detail, String rep
         WARNING,
         /** Keeps a zone from working. */
         BAD
+    }
+
+    static Finding of(Check check) {
+        String where = check.title().substring(check.name().length()).strip();
+        return new Finding(
+                check.name(),
+                check.passes() ? Verdict.GOOD : check.fails() ? Verdict.BAD : Verdict.WARNING,
+                (where.isEmpty() ? "" : where + ": ") + check.cause(),
+                check.remedy());
     }
 
     static Finding good(String subject, String detail) {

@@ -55,7 +55,13 @@ final class ZoneFindings {
             findings.add(
                     status.ready()
                             ? Finding.good("zone", zone.name() + " is ready")
-                            : Finding.bad("zone", String.join("; ", status.problems()), "statemesh up"));
+                            : status.otherProblems().isEmpty()
+                                    ? Finding.bad("zone", zone.name() + " is not ready", "")
+                                    : Finding.bad("zone", String.join("; ", status.otherProblems()), "statemesh up"));
+            status.checks().stream()
+                    .filter(check -> !check.passes())
+                    .map(Finding::of)
+                    .forEach(findings::add);
             if (!status.ready()
                     && Preflight.isRoot()
                     && VirtualNode.hasPower(folder, zone.nodeNames().getFirst())) {
@@ -70,7 +76,7 @@ final class ZoneFindings {
         }
         status.volumes()
                 .forEach(volume -> findings.add(
-                        volume.trouble().isEmpty()
+                        volume.trouble().isEmpty() && !volume.phase().equals("Pending")
                                 ? Finding.good("volume", volume.line())
                                 : Finding.warning("volume", volume.line(), volume.trouble())));
         findings.addAll(certificates());

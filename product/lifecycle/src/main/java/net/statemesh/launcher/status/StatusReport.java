@@ -16,6 +16,9 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.health.Check;
+import net.statemesh.cli.health.HealthReport;
+import net.statemesh.cli.health.ZoneObserver;
 import net.statemesh.cli.volumes.ProjectVolumes;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.PemFiles;
@@ -26,12 +29,15 @@ import net.statemesh.launcher.down.Leftovers;
 import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
+import net.statemesh.launcher.health.Probes;
+import net.statemesh.launcher.host.ServiceProcesses;
 import net.statemesh.launcher.host.SharedServices;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.process.ProcessIdentity;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.program.AgentProgram;
+import net.statemesh.launcher.program.MachineObserver;
 import net.statemesh.launcher.program.MasterProgram;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.launcher.program.StorageProgram;
@@ -74,6 +80,7 @@ public final class StatusReport {
         problems.addAll(StorageProgram.troubles(new Site(folder, zone), reachable));
         List<VolumeSummary> volumes = nodes.isEmpty() ? List.of() : volumes(problems);
         List<String> isolation = nodes.isEmpty() ? List.of() : isolation(zone, problems);
+        List<Check> checks = runs ? checks(new Site(folder, zone), problems) : List.of();
         return new ZoneStatus(
                 zone.name(),
                 problems.isEmpty(),
@@ -87,7 +94,38 @@ public final class StatusReport {
                 nodes,
                 problems,
                 volumes,
-                isolation);
+                isolation,
+                checks);
+    }
+
+    private static List<Check> checks(Site site, List<String> problems) throws IOException {
+        try (MachineObserver observer = new MachineObserver(StatusSource.TIMEOUT)) {
+            HealthReport report = observer.localZone(site);
+            problems.addAll(report.problems());
+            return report.checks();
+        }
+    }
+
+    /** The host sees the processes of its machines, so it can name a suspended one even while the API hangs. */
+    private List<Check> checks(List<NamespaceMachine> machines, List<String> problems) throws IOException {
+        List<Check> checks = new ArrayList<>();
+        for (NamespaceMachine machine : machines) {
+            if (Files.isReadable(folder.nodes()) && machine.hasPower()) {
+                Probes probes = new Probes("statemesh dev node exec " + machine.name() + " -- statemesh host logs");
+                new ServiceProcesses(machine.services().root(), Optional.empty())
+                        .pids()
+                        .forEach((name, pid) -> probes.component(name, pid, false, Optional::empty));
+                checks.addAll(probes.await(machine.name(), PATIENCE));
+            }
+        }
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()), PATIENCE)) {
+            checks.addAll(new ZoneObserver(api).report().checks());
+        } catch (StateMeshException e) {
+            checks.add(Check.failing("api", "", e.sentence(), "Run 'statemesh up'."));
+        }
+        HealthReport report = HealthReport.of("", checks);
+        problems.addAll(report.problems());
+        return report.checks();
     }
 
     /** Only root can read the machines' disks, so other users see the nodes and the volumes without the components. */
@@ -104,6 +142,7 @@ public final class StatusReport {
         }
         List<NodeStatus> nodes = runs ? nodes(zone, problems) : List.of();
         List<VolumeSummary> volumes = nodes.isEmpty() ? List.of() : volumes(problems);
+        List<Check> checks = runs ? checks(machines, problems) : List.of();
         return new ZoneStatus(
                 zone.name(),
                 problems.isEmpty(),
@@ -116,7 +155,9 @@ public final class StatusReport {
                 withShares(components),
                 nodes,
                 problems,
-                volumes);
+                volumes,
+                List.of(),
+                checks);
     }
 
     private static List<ComponentStatus> services(NamespaceMachine machine, List<String> problems) throws IOException {
@@ -130,10 +171,7 @@ public final class StatusReport {
             ComponentStatus status = ComponentRecord.read(machine.services(), service.name())
                     .map(record -> describe(name, record, off))
                     .orElseGet(() -> stopped(name));
-            if (status.pid() == 0 && !off) {
-                problems.add(name + " does not run: statemesh dev node exec " + machine.name()
-                        + " -- statemesh host logs " + service.name());
-            }
+
             all.add(status);
         }
         return all;

@@ -3,12 +3,13 @@ package net.statemesh.launcher.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import net.statemesh.cli.health.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code status} says.
  *
- * @param ready whether every component runs, the API answers and every node is ready
+ * @param ready whether it has no problems, which include the failing checks
  * @param memoryBytes of all its processes, customers' included; shared pages counted in proportion (PSS)
  * @param certificatesExpire ISO 8601 instant at which the first of its certificates ends
  * @param problems what is wrong, one sentence each
@@ -27,7 +28,40 @@ public record ZoneStatus(
         List<NodeStatus> nodes,
         List<String> problems,
         List<VolumeSummary> volumes,
-        List<String> isolationWarnings) {
+        List<String> isolationWarnings,
+        List<Check> checks) {
+
+    /** A status without checks. */
+    public ZoneStatus(
+            String zone,
+            boolean ready,
+            String folder,
+            String api,
+            int httpsPort,
+            int httpPort,
+            long memoryBytes,
+            String certificatesExpire,
+            List<ComponentStatus> components,
+            List<NodeStatus> nodes,
+            List<String> problems,
+            List<VolumeSummary> volumes,
+            List<String> isolationWarnings) {
+        this(
+                zone,
+                ready,
+                folder,
+                api,
+                httpsPort,
+                httpPort,
+                memoryBytes,
+                certificatesExpire,
+                components,
+                nodes,
+                problems,
+                volumes,
+                isolationWarnings,
+                List.of());
+    }
 
     /** The status of a zone whose nodes all enforce network policies. */
     public ZoneStatus(
@@ -90,6 +124,12 @@ public record ZoneStatus(
         components = List.copyOf(components);
         nodes = List.copyOf(nodes);
         problems = List.copyOf(problems);
+    }
+
+    /** Returns the problems that no check describes. */
+    public List<String> otherProblems() {
+        List<String> described = checks.stream().map(Check::line).toList();
+        return problems.stream().filter(problem -> !described.contains(problem)).toList();
     }
 
     /**

@@ -50,6 +50,28 @@ final class MeshJourney extends Journey {
         assertThat(owner().run("tcpdump", "-n", "-r", capture, "ip and net 10.32.0.0/11")
                         .succeeded())
                 .isEmpty();
+        assertMachinesReportTheirHealth();
+    }
+
+    /** Other journeys disturb volumes and nodes meanwhile, so this does not expect the whole zone to be ready. */
+    private void assertMachinesReportTheirHealth() {
+        eventually(() -> assertThat(setup.admin()
+                        .kubectl(
+                                "get",
+                                "node",
+                                "node-2",
+                                "-o",
+                                "jsonpath={..conditions[?(@.type=='ServicesHealthy')].status}")
+                        .succeeded())
+                .isEqualTo("True"));
+        eventually(() ->
+                assertThat(setup.admin().on("node-2", "statemesh status").out()).contains("node node-2: It is ready."));
+        eventually(() -> assertThat(setup.admin().statemesh("status").out())
+                .contains(
+                        "A master leads",
+                        "chain on control-1: Blocks are produced",
+                        "billing on control-1: Periods are closed")
+                .doesNotContain("It is not ready ("));
     }
 
     @Override

@@ -20,7 +20,9 @@ final class RegionsJourney extends Journey {
     void perform() {
         here = setup.file("zone.json").path("name").asText();
         remote = new Customer(setup, customer.name(), setup.secondZone()).register();
-        there = json(remote.admin(), "status").path("zone").asText();
+        there = Shell.json(remote.admin().statemesh("status", "-o", "json").out())
+                .path("zone")
+                .asText();
         assertThat(customer.admin()
                         .statemesh("peers", "allow", "mistyped", "--relay=0")
                         .err())
