@@ -19,7 +19,7 @@ export interface Zone {
   chain: boolean;
 }
 
-type Limits = { cpu?: string; memory?: string; applications?: number };
+type Limits = { cpu?: string; memory?: string; storage?: string; images?: string; applications?: number };
 
 export interface Project extends Resource<{ displayName?: string; owner?: string; quota?: Limits }, { phase: string; usage: Limits }> {
   role: "administrator" | "owner" | "developer" | "viewer";

@@ -4,6 +4,7 @@ import { link, type Route } from "../core/route";
 import { AccountPage } from "../pages/account/AccountPage";
 import { CliApproval } from "../pages/account/CliApproval";
 import { SignIn } from "../pages/account/SignIn";
+import { Health } from "../pages/admin/Health";
 import { ApplicationPage } from "../pages/apps/ApplicationPage";
 import { Applications } from "../pages/apps/Applications";
 import { DeployPage } from "../pages/apps/DeployPage";
@@ -46,6 +47,7 @@ export function Routes({ place, zone, session, projects }: Props) {
   if (section === "cli") return <CliApproval session={session} requestId={place.query.get("request") ?? ""} />;
   if (section === "account") return <AccountPage session={session} />;
   if (section === "wallet") return <WalletPage zone={zone} session={session} transfer={place.query.get("transfer")} />;
+  if (section === "health" && session.administrator) return <Health projects={projects} />;
   if (section !== "projects") return <NotFound what="page" />;
   if (!first) return <Projects zone={zone} projects={projects} />;
   return (

@@ -86,6 +86,7 @@ export function Sidebar({ zone, session, projects, skip }: { zone: Zone; session
         )}
         {session && <small>Account</small>}
         {session && links(PERSONAL, visited ? undefined : section)}
+        {session?.administrator && links([["health", "Zone health"]], section)}
         <small>Network</small>
         {links(NETWORK, section)}
         <div class="row user">

@@ -15,6 +15,7 @@ const PATHS = {
   earnings: "m3 17 6-6 4 4 8-8M15 7h6v6",
   zones: "M12 21s7-6 7-11a7 7 0 0 0-14 0c0 5 7 11 7 11zM12 8a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
   chain: "M3 9h6v6H3zM15 9h6v6h-6zM9 12h6",
+  health: "M3 12h4l3-8 4 16 3-8h4",
   account: "M12 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8zM4 21c0-8 16-8 16 0",
   theme: "M20 14A8 8 0 1 1 10 4a7 7 0 0 0 10 10z",
   menu: "M4 6h16M4 12h16M4 18h16",

@@ -13,7 +13,7 @@ import { Icon } from "./Icon";
 const TONES = {
   good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded",
   busy: "Deploying Pending Starting Stopping RollingOut Certifying Importing Filling Deleting Terminating New FundsArrived",
-  warn: "Degraded NotReady Waiting FundsLow PausePending Outranked NoFunds Cordoned TooFewProofs BalanceTooLow RolledBack",
+  warn: "Warning Degraded NotReady Waiting FundsLow PausePending Outranked NoFunds Cordoned TooFewProofs BalanceTooLow RolledBack",
   bad: "Failed CrashLooping Unavailable OutOfFunds SpendLimitReached Jailed Offline Refused Reverted",
 };
 

@@ -13,7 +13,7 @@ import { Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Status } from "../../ui/values";
 
-function usage({ spec, status }: Project, resource: "cpu" | "memory", format: (value: number) => string) {
+export function usage({ spec, status }: Project, resource: "cpu" | "memory", format: (value: number) => string) {
   const limit = spec.quota?.[resource];
   return `${format(quantity(status?.usage?.[resource]))}${limit ? ` of ${format(quantity(limit))}` : ""}`;
 }

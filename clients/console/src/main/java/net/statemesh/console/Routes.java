@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +20,8 @@ import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.health.ZoneObserver;
 import net.statemesh.console.deploy.DeployRoutes;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
@@ -51,10 +54,12 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
     private static final Pattern PUBLIC_BILLING = Pattern.compile(BILLING + "(v1/zone|v1/wallets/.*|payments/.*)");
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(10);
     private static final int MAX_PUBLIC_REQUESTS = 16;
+    private static final int MAX_HEALTH_REQUESTS = 2;
 
     private final Parts parts = new Parts();
     private final Semaphore publicBilling = new Semaphore(MAX_PUBLIC_REQUESTS);
     private final Permits descriptions = new Permits(MAX_PUBLIC_REQUESTS, "visitors");
+    private final Permits reports = new Permits(MAX_HEALTH_REQUESTS, "health reports");
     private final ZoneAccess zone;
     private final StaticFiles files;
     private final Authenticator authenticator;
@@ -124,6 +129,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
             deploys.serve(exchange, caller);
         } else if (path.startsWith(ProjectRoutes.PREFIX)) {
             projects.serve(exchange, caller);
+        } else if (path.equals("/api/health")) {
+            exchange.send(health(caller));
         } else if (path.startsWith(BILLING)) {
             forward(exchange, "billing service", zone.billing(), BILLING, Optional.of(caller.token()));
         } else if (path.startsWith(HISTORY)) {
@@ -131,6 +138,17 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         } else {
             throw ConsoleErrors.notFound("such path");
         }
+    }
+
+    private JsonNode health(Caller caller) {
+        if (!caller.administrator()) {
+            throw LoginErrors.error(ConsoleErrors.FORBIDDEN, "Only the zone's administrator may read its health.");
+        }
+        return reports.call(() -> {
+            try (ApiClient api = zone.as(caller.name(), caller.token())) {
+                return Json.MAPPER.valueToTree(new ZoneObserver(api).report());
+            }
+        });
     }
 
     private void servePublicBilling(Exchange exchange) throws IOException, InterruptedException {
