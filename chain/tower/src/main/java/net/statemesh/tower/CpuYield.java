@@ -19,9 +19,12 @@ final class CpuYield {
     private long ranNanos;
     private long waitedNanos;
 
-    /** Multiplies the time in the run queue by {@link #DIVISOR}, but leaves the thread a tenth of a CPU. */
+    /**
+     * Multiplies the time in the run queue by {@link #DIVISOR}, but leaves the thread two thirds of a CPU. A proof can need
+     * half a slot of CPU time, and must still be on time.
+     */
     static long pauseNanos(long ranNanos, long waitedNanos) {
-        long pause = Math.min((DIVISOR - 1) * waitedNanos, (DIVISOR - 1) * ranNanos - waitedNanos);
+        long pause = Math.min((DIVISOR - 1) * waitedNanos, ranNanos / 2 - waitedNanos);
         return Math.clamp(pause, 0, MAX_PAUSE_NANOS);
     }
 

@@ -113,6 +113,13 @@ public final class Operator {
         }
     }
 
+    /** Throws if the chain would reject {@link #register}. It sends nothing. */
+    public void checkRegistration(ChainState chain) {
+        if (tower(chain).filter(Tower::stands).isEmpty()) {
+            chain.tryOut(address(), bondWei(chain), registration(chain));
+        }
+    }
+
     /** Deregisters the tower, if any, and waits until that is final. Its service must be stopped first. */
     public void leave(ChainState chain) {
         if (tower(chain).filter(Tower::stands).isPresent()) {

@@ -13,18 +13,18 @@ class CpuYieldTest {
 
     @Test
     void threadGetsTheShareOfATenthOfItsWeight() {
-        // At weight 100 against 40, it waits for 400 per 1,000. At weight 10 it would wait for 4,000.
-        assertThat(CpuYield.pauseNanos(1_000, 400)).isEqualTo(4_000 - 400);
+        // At weight 100 against 4, it waits for 40 per 1,000. At weight 10 it would wait for 400.
+        assertThat(CpuYield.pauseNanos(1_000, 40)).isEqualTo(400 - 40);
     }
 
     @Test
-    void pausesLeaveTheThreadATenthOfACpu() {
-        assertThat(CpuYield.pauseNanos(1_000, 3_000)).isEqualTo(10_000 - 1_000 - 3_000);
+    void proofOfHalfASlotIsOnTimeDespiteThePauses() {
+        assertThat(1_000 + 300 + CpuYield.pauseNanos(1_000, 300)).isEqualTo(1_500);
         assertThat(CpuYield.pauseNanos(1_000, 50_000)).isZero();
     }
 
     @Test
     void pauseIsBoundedSoThatTheServiceStopsPromptly() {
-        assertThat(CpuYield.pauseNanos(60_000_000_000L, 60_000_000_000L)).isEqualTo(CpuYield.MAX_PAUSE_NANOS);
+        assertThat(CpuYield.pauseNanos(60_000_000_000L, 6_000_000_000L)).isEqualTo(CpuYield.MAX_PAUSE_NANOS);
     }
 }

@@ -86,7 +86,7 @@ public final class TowerProgram implements Program {
     public List<ProcessDefinition> processes(Placement place) {
         return switch (place) {
             case Placement.LocalNode node when node.site().chain().elections() -> List.of(onLocalNode(node));
-            // Joining writes the file once it has registered the tower.
+            // Joining writes the file once the tower can be registered.
             case Placement.EnrolledNode node
             when Files.exists(node.paths().towerConfig()) ->
                 List.of(definition(NAME, node.paths().towerConfig(), () -> {}));

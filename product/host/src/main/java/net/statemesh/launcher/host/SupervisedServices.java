@@ -16,6 +16,7 @@ import net.statemesh.cluster.service.InstalledServices;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.service.ServiceState;
 import net.statemesh.cluster.service.Services;
+import net.statemesh.launcher.cgroup.PriorityCgroup;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.process.Command;
@@ -116,8 +117,10 @@ final class SupervisedServices implements Services {
 
     private void supervise() throws IOException {
         String marker = marker();
-        List<ComponentSpec> specs =
-                installed.all().stream().map(service -> spec(service, marker)).toList();
+        List<String> preferred = installed.has("containerd") ? PriorityCgroup.ensure() : List.of();
+        List<ComponentSpec> specs = installed.all().stream()
+                .map(service -> spec(service, marker, service.niceness() < 0 ? preferred : List.of()))
+                .toList();
         List<String> command = Stream.concat(
                         supervisorCommand.stream(),
                         Stream.of("--config", folder.supervisorConfig().toString()))
@@ -126,7 +129,8 @@ final class SupervisedServices implements Services {
                 new SupervisorConfig(folder.root().toString(), specs),
                 spec(
                         Service.of(SupervisorProcess.NAME, "", command).wrappedIn("sh", "-c", RESET_PRIORITY, "sh"),
-                        marker),
+                        marker,
+                        List.of()),
                 Clock.systemUTC());
     }
 
@@ -139,13 +143,13 @@ final class SupervisedServices implements Services {
         return folder.root() + "#" + Files.readString(file);
     }
 
-    private ComponentSpec spec(Service service, String marker) {
+    private ComponentSpec spec(Service service, String marker, List<String> cgroups) {
         Map<String, String> environment =
                 new TreeMap<>(Map.of("PATH", searchPath, "HOME", folder.root().toString(), "LANG", "C.UTF-8"));
         environment.putAll(service.environment());
         environment.put(ComponentSpec.ZONE_VARIABLE, marker);
         return new ComponentSpec(
-                service.name(), command(service), environment, List.of(), List.of(), Sha256.of(service.toString()));
+                service.name(), command(service), environment, cgroups, List.of(), Sha256.of(service.toString()));
     }
 
     /** Where the priority cannot be raised, nice(1) logs a warning and still runs the command. */

@@ -24,6 +24,7 @@ import net.statemesh.contracts.Tower;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.preflight.Ports;
+import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.tower.Operator;
 import net.statemesh.tower.TowerConfig;
 
@@ -87,8 +88,11 @@ final class TowerSeat {
                 () -> operator.missingAdmission(registry.now()),
                 "ask the zone's administrator to admit the node on the chain");
         steps.await("money", () -> lackingMoney(operator), "or use an account that has the funds: --operator-key FILE");
+        operator.checkRegistration(registry.now());
+        TowerConfig service = serviceConfig();
+        unit.runWith(Map.of(Places.TOWER_CONFIG, service.toJson() + "\n"), PrivateFile::publish);
+        steps.await(STEP, () -> lackingService(operator, service), unit.logCommand());
         operator.register(registry.now());
-        unit.runWith(Map.of(Places.TOWER_CONFIG, serviceConfig().toJson() + "\n"), PrivateFile::publish);
         if (registry.now().towers().rules().slotSeconds() <= SHORT_SLOT_SECONDS) {
             steps.await(STEP, () -> lackingProof(operator), unit.logCommand());
         }
@@ -147,6 +151,18 @@ final class TowerSeat {
                 ? Optional.empty()
                 : Optional.of("send " + Amounts.text(needed(chain).subtract(balance)) + " to " + operator.address()
                         + ", which has " + Amounts.text(balance));
+    }
+
+    /** Slots count from the registration. The service registers an account's first tower itself, but none after a deregistration. */
+    private Optional<String> lackingService(Operator operator, TowerConfig service) {
+        unit.requireAlive();
+        String status = service.statusListen();
+        if (status != null && !Listening.at(status)) {
+            return Optional.of("its service has not started yet");
+        }
+        return operator.tower(registry.now()).isEmpty()
+                ? Optional.of("its service has not registered it yet")
+                : Optional.empty();
     }
 
     private Optional<String> lackingProof(Operator operator) {

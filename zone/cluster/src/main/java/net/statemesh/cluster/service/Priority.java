@@ -3,7 +3,7 @@ package net.statemesh.cluster.service;
 
 /**
  * The share of a busy machine's CPUs that a service gets. The nice value applies among the processes of one cgroup, and
- * the weight among systemd's units, where the default is 100.
+ * the weight among the units of {@code statemesh.slice}.
  */
 public enum Priority {
     /** The service needs little CPU time, but the zone gives up on a machine where it runs late. */

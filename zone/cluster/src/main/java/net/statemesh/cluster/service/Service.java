@@ -81,9 +81,9 @@ public record Service(
                 Stream.concat(unitSettings.stream(), Stream.of(lines)).toList());
     }
 
-    /** Gives the process a larger share of a busy machine's CPUs than other processes get. */
+    /** Gives the process a larger share of a busy machine's CPUs than pods and other processes get. */
     public Service withPriority(Priority priority) {
-        return withUnitSettings(NICE + priority.niceness, "CPUWeight=" + priority.cpuWeight);
+        return withUnitSettings(NICE + priority.niceness, "CPUWeight=" + priority.cpuWeight, "Slice=statemesh.slice");
     }
 
     /** Returns the nice value with which the process starts, on a machine with or without systemd. */
