@@ -88,7 +88,14 @@ record OidcSignIn(ZoneAccess zone) {
         String subject =
                 Secrets.digest(issuer + " " + claims.getStringClaim("sub")).substring(0, SUBJECT_DIGITS);
         String email = Objects.toString(claims.getStringClaim("email"), "").toLowerCase(Locale.ROOT);
-        boolean verified = Boolean.TRUE.equals(claims.getBooleanClaim("email_verified"));
+        // Microsoft Entra ID sends xms_edov instead, which never overrides the standard claim.
+        String claim = claims.getClaim("email_verified") == null ? "xms_edov" : "email_verified";
+        boolean verified = Boolean.TRUE.equals(claims.getBooleanClaim(claim));
+        if (!domains.isEmpty() && claims.getClaim(claim) == null) {
+            throw LoginErrors.error(
+                    LoginErrors.NOT_ADMITTED,
+                    "This zone admits only verified email addresses, but the provider sent neither of the claims email_verified and xms_edov.");
+        }
         if (!domains.isEmpty() && !(verified && domains.stream().anyMatch(domain -> email.endsWith("@" + domain)))) {
             throw LoginErrors.error(
                     LoginErrors.NOT_ADMITTED,

@@ -118,6 +118,21 @@ class OidcSignInTest {
                 .isEqualTo(end);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        ", true, /#/projects",
+        ", false, /#/signin?error=SM-LOGIN-004",
+        ", , /#/signin?error=SM-LOGIN-004",
+        "false, true, /#/signin?error=SM-LOGIN-004"
+    })
+    void claimOfEntraIdCountsOnlyWithoutTheStandardClaim(Boolean standard, Boolean entra, String end) {
+        console.set("oidcEmailDomains=example.test");
+
+        assertThat(signIn(claims -> provider.sign(
+                        person(claims).claim("email_verified", standard).claim("xms_edov", entra))))
+                .isEqualTo(end);
+    }
+
     @Test
     void strangerLearnsTheNameThatAnOwnerMustAdd() {
         console.set("selfService=false");
