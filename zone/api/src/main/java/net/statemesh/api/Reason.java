@@ -112,6 +112,12 @@ public final class Reason {
 
     public static final String NODE_DRAINED = "NodeDrained";
 
+    public static final String REBALANCED = "Rebalanced";
+
+    public static final String KNOWN_ESCAPES = "KnownEscapes";
+
+    public static final String NO_KNOWN_ESCAPES = "NoKnownEscapes";
+
     /** The pod stays on a draining node until its disruption budget allows eviction. */
     public static final String EVICTION_WAITS = "EvictionWaits";
     /** The pod's DaemonSet no longer matches the node. */

@@ -24,6 +24,7 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.certificate.DomainController;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
+import net.statemesh.zone.drain.Rebalancer;
 import net.statemesh.zone.election.ElectionController;
 import net.statemesh.zone.election.Evacuation;
 import net.statemesh.zone.election.NodeSetSource;
@@ -170,6 +171,10 @@ final class Controllers implements AutoCloseable {
                 cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads));
         scheduler.follow(view.settings());
         parts.keep(scheduler.followPrices(guarded));
+        parts.keep(Daemon.start(
+                "rebalancer",
+                Set.of(KubernetesClientException.class),
+                new Rebalancer(guarded, cache, scheduler::wouldSpread, clock)));
         if (runsWorkloads) {
             seats.listen(workloads::nodesChanged);
             parts.keep(new WorkloadController(guarded, view.workloads(), workloads, news, replacements, events, clock));

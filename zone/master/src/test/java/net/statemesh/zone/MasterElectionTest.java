@@ -10,18 +10,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.project.Profile;
+import net.statemesh.zone.cache.ZoneCache;
+import net.statemesh.zone.drain.Rebalancer;
 import net.statemesh.zone.node.NodeMark;
+import net.statemesh.zone.scheduler.PodRequest;
+import net.statemesh.zone.scheduler.SchedulingCore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +113,47 @@ class MasterElectionTest extends MasterFixture {
         await().untilAsserted(() -> assertThat(
                         zone.admin().v1().events().inNamespace(project).list().getItems())
                 .anyMatch(event -> event.getMessage().contains("the chain: it is jailed (in epoch " + epoch + ")")));
+    }
+
+    @Test
+    void replicasSpreadOutAgainAfterNodesReturn() {
+        elect(ELECTED, JAILED, JAILED);
+        deploy("shop", 3);
+        elect(ELECTED, ELECTED, ELECTED);
+        try (KubernetesClient master = zone.masterClient();
+                ZoneCache cache = new ZoneCache(master)) {
+            cache.start().join();
+            AtomicReference<Instant> now = new AtomicReference<>();
+            Rebalancer rebalancer = new Rebalancer(master, cache, pod -> wouldSpread(cache, pod), now::get);
+
+            for (int nodes : List.of(2, 3)) {
+                await().until(() -> cache.podsOfProject(project).stream()
+                                        .filter(StatusConditions::isReady)
+                                        .count()
+                                == 3
+                        && cache.podsOfProject(project).size() == 3
+                        && cache.podsOnNode("node-1").size() == 5 - nodes);
+                for (int minutesAgo : List.of(10, 1, 0)) {
+                    assertThat(zone.pods(project))
+                            .noneMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Annotations.REBALANCING));
+                    now.set(Instant.now().minus(Duration.ofMinutes(minutesAgo)));
+                    rebalancer.take();
+                }
+                await().until(
+                                () -> nodesOf("shop"),
+                                used -> used.size() == 3 && Set.copyOf(used).size() == nodes);
+            }
+
+            assertThat(zone.pods(project)).noneMatch(pod -> wouldSpread(cache, pod));
+            await().untilAsserted(() -> assertThat(reasons()).contains(Reason.REBALANCED));
+        }
+    }
+
+    private boolean wouldSpread(ZoneCache cache, Pod pod) {
+        SchedulingCore core = new SchedulingCore();
+        cache.nodes().getIndexer().list().forEach(node -> core.putNode(node, 0));
+        zone.pods(project).forEach(each -> core.putPod(each, 0));
+        return core.wouldSpread(PodRequest.of(pod, Profile.CLOUD), pod.getSpec().getNodeName());
     }
 
     @Test

@@ -29,6 +29,7 @@ public final class ReplicaActions {
             Reason.NEW_REVISION,
             Reason.APPLICATION_STOPPED,
             Reason.NODE_DRAINED,
+            Reason.REBALANCED,
             Reason.DRAINED,
             Reason.MIGRATED);
 

@@ -125,6 +125,17 @@ public final class SchedulingController implements AutoCloseable {
         });
     }
 
+    /** Returns whether a replacement of this bound pod would now spread its application more evenly. */
+    public boolean wouldSpread(Pod pod) {
+        PodRequest request = PodRequest.of(pod, profile(pod.getMetadata().getNamespace()));
+        lock.lock();
+        try {
+            return core.wouldSpread(request, pod.getSpec().getNodeName());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {

@@ -145,6 +145,19 @@ public final class SchedulingCore {
         ledger.evict(uid, false);
     }
 
+    /** Returns whether a replacement of a pod on this node would now spread its application more evenly. It reserves nothing. */
+    public boolean wouldSpread(PodRequest pod, String node) {
+        int here = ledger.node(node)
+                .map(state -> state.replicasOf(pod.application()))
+                .orElse(0);
+        return pod.policy() == Policy.SPREADING
+                && Scheduler.decide(pod, ledger)
+                        .node()
+                        .flatMap(ledger::node)
+                        .filter(target -> target.replicasOf(pod.application()) + 1 < here)
+                        .isPresent();
+    }
+
     /** Returns when {@link #next} has work without further events, or empty for never. */
     public OptionalLong dueMillis(long nowMillis) {
         return queue.dueMillis(nowMillis).map(OptionalLong::of).orElseGet(OptionalLong::empty);

@@ -143,7 +143,12 @@ public final class ApplicationPlanner {
             Application application, String revision, int wanted, List<Replica> replicas, ReplicaNumbers numbers) {
         ApplicationSpec spec = seen.application().getSpec();
         List<Replica> live = replicas.stream().filter(this::countsAsLive).toList();
-        Rollout rollout = Rollout.next(wanted, spec.updateStrategy(), revision, live, roster::isLeaving);
+        Rollout rollout = Rollout.next(
+                wanted,
+                spec.updateStrategy(),
+                revision,
+                live,
+                replica -> roster.isLeaving(replica) || roster.moveLeft(replica).isPresent());
         rollout.removals().forEach(removal -> remove(removal, spec));
         create(application, rollout.create(), revision, numbers);
         endReplaced(replicas, wanted, revision);
@@ -191,7 +196,9 @@ public final class ApplicationPlanner {
     /** Drains the replica first if it may have requests in flight. */
     private void remove(Rollout.Removal removal, ApplicationSpec spec) {
         Replica replica = removal.replica();
-        String reason = spec.stopped() ? Reason.APPLICATION_STOPPED : removal.reason();
+        boolean isRebalanced = removal.reason().equals(Reason.NODE_DRAINED) && !roster.isLeaving(replica);
+        String cause = isRebalanced ? Reason.REBALANCED : removal.reason();
+        String reason = spec.stopped() ? Reason.APPLICATION_STOPPED : cause;
         if (replica.ready() && spec.drainSeconds() > 0 && !spec.entrypoints().isEmpty()) {
             leaving.add(replica.uid());
             actions.add(new Action.Drain(
@@ -289,6 +296,7 @@ public final class ApplicationPlanner {
                         && (replica.trouble() == null || !replica.trouble().lasting()));
         return Stream.of(
                         replicas.stream().map(roster::pauseLeft).flatMap(Optional::stream),
+                        replicas.stream().map(roster::moveLeft).flatMap(Optional::stream),
                         replicas.stream().map(this::drainLeft).flatMap(Optional::stream),
                         Stream.ofNullable(releases.recheckAfter()),
                         Stream.ofNullable(timetable.recheckAfter()),

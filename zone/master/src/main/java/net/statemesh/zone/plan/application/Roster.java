@@ -4,7 +4,9 @@ package net.statemesh.zone.plan.application;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import net.statemesh.api.Reason;
@@ -25,6 +27,7 @@ public final class Roster {
     private final Function<String, NodeLife> nodes;
     private final Function<String, Optional<String>> drainedBy;
     private final Instant now;
+    private final Map<String, Duration> moveTimeLeft = new HashMap<>();
 
     /**
      * Creates the roster.
@@ -42,6 +45,8 @@ public final class Roster {
         this.nodes = nodes;
         this.drainedBy = drainedBy;
         this.now = now;
+        pods.forEach(pod -> Rebalancing.timeLeft(pod, Rebalancing.MOVE_TIMEOUT, now)
+                .ifPresent(left -> moveTimeLeft.put(pod.getMetadata().getUid(), left)));
     }
 
     /** Returns the replicas sorted by name. */
@@ -56,6 +61,11 @@ public final class Roster {
     /** Returns whether its node is being drained. */
     public boolean isLeaving(Replica replica) {
         return replica.node() != null && drainedBy.apply(replica.node()).isPresent();
+    }
+
+    /** Returns the time that its replacement has left to become ready, if it is being {@linkplain Rebalancing rebalanced}. */
+    Optional<Duration> moveLeft(Replica replica) {
+        return Optional.ofNullable(moveTimeLeft.get(replica.uid()));
     }
 
     /** Returns whether its node is gone or dead, and so cannot confirm a deletion. */
@@ -113,6 +123,7 @@ public final class Roster {
             case Reason.SCALED_DOWN -> "the application was scaled down";
             case Reason.APPLICATION_STOPPED -> "the application was stopped";
             case Reason.REPLICA_FAILED -> "it terminated and is being replaced";
+            case Reason.REBALANCED -> "a new replica has replaced it, to spread the application over more nodes";
             case Reason.DRAINED -> "its drain period is over";
             case Reason.NODE_DRAINED ->
                 "its node is drained by "
