@@ -24,6 +24,7 @@ final class Supervised {
     private static final long NEEDS_POLL_MILLIS = 50;
     private static final long POWER_POLL_MILLIS = 200;
     private static final long GRACE_MILLIS = 10_000;
+    private static final long EXECUTABLE_POLL_MILLIS = 10_000;
     private static final long ADOPTED_POLL_MILLIS = 500;
 
     private final ComponentSpec spec;
@@ -66,6 +67,7 @@ final class Supervised {
         if (spec.sharedProcess() != null) {
             return; // Its process runs it and keeps its record.
         }
+        watchExecutable(false);
         Optional<ComponentRecord> known =
                 ComponentRecord.read(folder, spec.name()).filter(ComponentRecord::isAlive);
         if (known.filter(running -> running.version().equals(spec.version())).isPresent()) {
@@ -79,6 +81,18 @@ final class Supervised {
             replace(unrecorded, "no record of its start existed");
         }
         startWhenNeedsAreMet();
+    }
+
+    /** Waits for a second check, by which time the rest of the package has been unpacked. */
+    private void watchExecutable(boolean wasReplaced) {
+        later(EXECUTABLE_POLL_MILLIS, () -> {
+            boolean isReplaced = ReplacedExecutable.isRunBy(record.pid());
+            watchExecutable(isReplaced);
+            if (isReplaced && wasReplaced) {
+                LOG.log(Level.INFO, "component={0} event=executable-replaced", spec.name());
+                Termination.end(record.process(), GRACE_MILLIS);
+            }
+        });
     }
 
     private void adopt(ComponentRecord running) {
