@@ -32,6 +32,8 @@ public final class EnrollmentErrors {
 
     /** The sender has exceeded its rate limit. */
     public static final ErrorCode TOO_MANY_REQUESTS = new ErrorCode("SM-ENROLL-012", ErrorKind.USER);
+    /** The machine's container runtime has known escapes, and the zone refuses such nodes. */
+    public static final ErrorCode VULNERABLE_RUNTIME = new ErrorCode("SM-ENROLL-013", ErrorKind.USER);
 
     private EnrollmentErrors() {}
 

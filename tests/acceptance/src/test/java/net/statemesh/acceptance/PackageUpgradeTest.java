@@ -60,7 +60,7 @@ class PackageUpgradeTest {
         BareZone zone = new BareZone(machines);
         machines.powerOn(CONTROL, "control-1", "first");
         install(CONTROL, EARLIER);
-        machines.run(CONTROL, BareZone.CREATE);
+        machines.run(CONTROL, BareZone.CREATE_WITH_DEFAULTS);
         zone.invite(NODE);
         install(NODE, EARLIER);
         machines.run(NODE, BareZone.NODE_JOIN);

@@ -32,6 +32,8 @@ public final class ConditionTypes {
     public static final String ELECTED = "Elected";
     /** Node: the node agent enforces network policies. Absent on nodes that run another kubelet. */
     public static final String NETWORK_POLICY_ENFORCED = "NetworkPolicyEnforced";
+    /** Node: its runc or containerd has known container escapes. Only enrolled nodes report it. */
+    public static final String RUNTIME_VULNERABLE = "RuntimeVulnerable";
     /** Pod: Kubernetes' condition for a pod that a disruption is about to terminate. */
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
     /** Project: its namespace, quota, network policy and RBAC permissions exist. */

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param chain comma-separated JSON-RPC URLs of the chain that elects the zone's nodes; empty disables elections
  * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
  * @param machines null without edge machines; {@link #toConfigMap} omits it
+ * @param refuseVulnerableRuntimes true if nodes with known container escapes cannot enroll, and otherwise null
  */
 public record ZoneSettings(
         String name,
@@ -38,7 +39,11 @@ public record ZoneSettings(
         String chain,
         EdgeSettings edge,
         Boolean allowUnisolated,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RouterMachines machines) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RouterMachines machines,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean refuseVulnerableRuntimes) {
+    /** Key of {@link #refuseVulnerableRuntimes} in the ConfigMap. Every value but {@code false} turns it on. */
+    public static final String REFUSE_VULNERABLE_RUNTIMES = "refuseVulnerableRuntimes";
+
     /** Key of {@link #allowUnisolated} in the ConfigMap. Only the value {@code true} turns it on. */
     public static final String ALLOW_UNISOLATED = "allowUnisolated";
 
@@ -72,6 +77,21 @@ public record ZoneSettings(
             throw new IllegalArgumentException(
                     "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
         }
+    }
+
+    /** Settings that admit every container runtime. */
+    public ZoneSettings(
+            String name,
+            String domain,
+            int httpsPort,
+            int httpPort,
+            String registry,
+            String nodes,
+            String chain,
+            EdgeSettings edge,
+            Boolean allowUnisolated,
+            @Nullable RouterMachines machines) {
+        this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, allowUnisolated, machines, null);
     }
 
     /** Settings without edge machines. */
@@ -130,7 +150,8 @@ public record ZoneSettings(
                 data.getOrDefault("chain", ""),
                 EdgeSettings.from(data),
                 "true".equals(data.get(ALLOW_UNISOLATED)),
-                RouterMachines.from(data));
+                RouterMachines.from(data),
+                data.getOrDefault(REFUSE_VULNERABLE_RUNTIMES, "false").equals("false") ? null : true);
     }
 
     public ConfigMap toConfigMap() {
@@ -148,6 +169,9 @@ public record ZoneSettings(
         }
         if (allowUnisolated) {
             data.put(ALLOW_UNISOLATED, "true");
+        }
+        if (Boolean.TRUE.equals(refuseVulnerableRuntimes)) {
+            data.put(REFUSE_VULNERABLE_RUNTIMES, "true");
         }
         data.putAll(edge.toData());
         return new ConfigMapBuilder()

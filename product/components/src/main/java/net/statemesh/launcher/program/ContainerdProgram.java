@@ -11,6 +11,7 @@ import net.statemesh.images.PauseImage;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.containerd.RegistryMirrors;
+import net.statemesh.launcher.containerd.RuntimeLimits;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -27,6 +28,14 @@ final class ContainerdProgram implements Program {
     private static final Path STATE = Path.of("/run/containerd");
 
     private static final String CONFIG = "containerd.toml";
+    private static final Path INOTIFY = Path.of("/proc/sys/fs/inotify");
+
+    /** Makes containerd 2.1 and later pull as the earlier releases do, which ignore this table. */
+    private static final String LOCAL_PULL = """
+
+            [plugins."io.containerd.cri.v1.images"]
+              use_local_image_pull = true
+            """;
 
     /** Where containerd reads how pods are connected, which the node's agent writes. */
     static Path networks(ZoneFolder folder, String node) {
@@ -52,7 +61,11 @@ final class ContainerdProgram implements Program {
             }
             case Placement.EnrolledNode node -> {
                 Path config = node.paths().node().path().resolve(CONFIG);
-                yield List.of(definition(name(), config, () -> writeFiles(node, config)));
+                yield List.of(definition(name(), config, () -> writeFiles(node, config))
+                        .asService(service ->
+                                service.withEnvironment("PATH", node.runtime().searchPath()))
+                        .asService(service ->
+                                node.sharesKernel() ? service : RuntimeLimits.withInotify(service, INOTIFY)));
             }
             case Placement.Control _ -> List.of();
         };
@@ -75,6 +88,7 @@ final class ContainerdProgram implements Program {
                                         "Delegate=yes",
                                         "TasksMax=infinity",
                                         "OOMScoreAdjust=-999"))
+                .asService(RuntimeLimits::withOpenFiles)
                 .configuredBy(config, files)
                 .startingWithMesh();
     }
@@ -128,6 +142,8 @@ final class ContainerdProgram implements Program {
                 Privileges.maySetResources(),
                 Privileges.hasAppArmor());
         PrivateFile.write(
-                config, containerd.render().replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd()));
+                config,
+                containerd.render().replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd())
+                        + (node.runtime().provides("containerd") ? LOCAL_PULL : ""));
     }
 }

@@ -153,9 +153,11 @@ final class NodeProgram implements Program {
                 state,
                 Clock.systemUTC().millis(),
                 fence::lease)) {
+            RuntimeCondition runtime = new RuntimeCondition();
             while (true) {
                 String certificate = Files.readString(folder.clientCertificate());
-                try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig())) {
+                try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig());
+                        Daemon _ = runtime.reportTo(api)) {
                     api.followHealth(member::follow);
                     if (!needsStorage.get()) {
                         api.followStorageWakeup(() -> needsStorage.set(true));

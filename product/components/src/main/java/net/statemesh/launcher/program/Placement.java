@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -105,8 +106,18 @@ public sealed interface Placement {
             NodeFolder.State state,
             Map<String, String> networkOptions,
             boolean sharesKernel,
-            boolean hasKvm)
+            boolean hasKvm,
+            RuntimeExecutables runtime)
             implements Placement {
+        public EnrolledNode(
+                NodePaths paths,
+                NodeFolder.State state,
+                Map<String, String> networkOptions,
+                boolean sharesKernel,
+                boolean hasKvm) {
+            this(paths, state, networkOptions, sharesKernel, hasKvm, RuntimeExecutables.OF_DISTRIBUTION);
+        }
+
         @Override
         public String internalAddress() {
             return state.grant().address();

@@ -93,12 +93,14 @@ public record ZoneCreation(
                 "",
                 self.chainUrl(),
                 EdgeSettings.from(Map.of("addresses", address, "udpPorts", UDP_PORTS, "tcpPorts", TCP_PORTS))));
+        Map<String, String> chosen = new LinkedHashMap<>(changes);
+        chosen.putIfAbsent(ZoneSettings.REFUSE_VULNERABLE_RUNTIMES, "true");
         return new ControlRecord(
                 ControlRecord.FORMAT,
                 ControlRecord.Phase.CREATING,
                 self,
                 behindNat,
-                SettingChanges.apply(defaults, changes),
+                SettingChanges.apply(defaults, chosen),
                 addresses.toString(),
                 !changes.containsKey("chain"),
                 "",

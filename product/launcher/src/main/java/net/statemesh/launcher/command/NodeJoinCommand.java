@@ -74,7 +74,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
             names = "--binaries",
             paramLabel = "DIR",
             description =
-                    "Folder with the kubelet and a SHA256SUMS file (default: the previous folder, or the pinned release).")
+                    "Folder with the kubelet, a SHA256SUMS file, and optionally runc and containerd (default: the previous folder, or the pinned release).")
     private @Nullable Path binaries;
 
     @Option(names = "--no-install", description = "Fail if system packages are missing instead of installing them.")

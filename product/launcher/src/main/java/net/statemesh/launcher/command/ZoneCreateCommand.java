@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.Session;
@@ -77,6 +78,13 @@ public final class ZoneCreateCommand implements Callable<Integer> {
     @Option(names = "--no-chain", description = "Hold no elections, and use every node that has joined.")
     private boolean withoutChain;
 
+    @Option(
+            names = "--allow-vulnerable-runtimes",
+            negatable = true,
+            description =
+                    "Admit nodes whose runc or containerd has known container escapes. A new zone refuses them by default.")
+    private @Nullable Boolean allowVulnerableRuntimes;
+
     @Mixin
     private final EdgeOptions edge = new EdgeOptions();
 
@@ -137,6 +145,9 @@ public final class ZoneCreateCommand implements Callable<Integer> {
         Optional.ofNullable(httpPort).ifPresent(port -> given.put("httpPort", port.toString()));
         if (withoutChain || !chain.isEmpty()) {
             given.put("chain", String.join(",", chain));
+        }
+        if (allowVulnerableRuntimes != null) {
+            given.put(ZoneSettings.REFUSE_VULNERABLE_RUNTIMES, Boolean.toString(!allowVulnerableRuntimes));
         }
         return given;
     }

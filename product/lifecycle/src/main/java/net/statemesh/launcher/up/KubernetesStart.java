@@ -165,6 +165,7 @@ final class KubernetesStart {
                 "--domain=" + zone.domain(),
                 "--machine=" + control.name(),
                 "--address=" + control.node().address(),
+                "--allow-vulnerable-runtimes",
                 "--tcp-ports=" + tcpPorts(),
                 "--https-port=" + zone.httpsPort(),
                 "--http-port=" + zone.httpPort()));

@@ -19,6 +19,7 @@ import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Launch;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
+import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
@@ -297,6 +298,12 @@ public final class Up {
                 "packages",
                 String.join(", ", Packages.versions(List.of("containerd", "runc", "docker-registry")))
                         + (missing.isEmpty() ? "" : " (installed just now)"));
+        if (isNewZone) {
+            RuntimeExecutables.versionsOn(System.getenv().getOrDefault("PATH", ""))
+                    .problem()
+                    .ifPresent(problem ->
+                            progress.title("  ! runtime    Run only images that you trust, because " + problem + "."));
+        }
     }
 
     private void requirePorts(Optional<ZoneRecord> existing, EdgeSettings edge) throws IOException {

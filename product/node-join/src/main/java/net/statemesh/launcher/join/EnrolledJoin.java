@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.RuntimeVersions;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.ZoneElection;
 import net.statemesh.cluster.service.Service;
@@ -24,6 +27,7 @@ import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
@@ -58,6 +62,8 @@ public final class EnrolledJoin {
     public record Options(
             Optional<Path> operatorKey, boolean installPackages, Allocatable limit, NodeSettings settings) {}
 
+    private record Executables(Path kubelet, RuntimeExecutables runtime) {}
+
     private final NodeInvitation invitation;
     private final Options options;
     private final Steps steps;
@@ -84,10 +90,11 @@ public final class EnrolledJoin {
                 return Optional.empty();
             }
             NodeSettings settings = options.settings().overStored();
-            Path kubelet = install(Optional.of(settings.binaries())
-                    .filter(path -> !path.isEmpty())
-                    .map(Path::of));
-            NodeFolder.State state = enroll(client, zone, offer, hardware);
+            Executables executables = install(settings);
+            RuntimeVersions versions =
+                    RuntimeExecutables.versionsOn(executables.runtime().searchPath());
+            NodeFolder.State state = enroll(client, zone, offer, hardware, versions);
+            versions.problem().ifPresent(problem -> steps.warn("runtime", problem));
             settings.store();
             Files.deleteIfExists(EnrolledLeave.DRAINED);
             Placement.EnrolledNode node = new Placement.EnrolledNode(
@@ -95,13 +102,14 @@ public final class EnrolledJoin {
                     state,
                     settings.network(),
                     !settings.cgroupRoot().isEmpty(),
-                    Kvm.works());
+                    Kvm.works(),
+                    executables.runtime());
             services.start(Programs.configure(node, false));
             services.awaitMesh(steps);
             steps.done("mesh", "connected as " + state.grant().address());
             services.start(Stream.concat(
                             Programs.configure(node, true).stream(),
-                            Stream.of(kubelet(kubelet, state, settings, machine)))
+                            Stream.of(kubelet(executables.kubelet(), state, settings, machine)))
                     .toList());
             awaitReady();
             return Optional.of(registerTower(zone, node, operatorKey));
@@ -118,28 +126,43 @@ public final class EnrolledJoin {
     }
 
     /** Precedes the enrollment, so that a failed download leaves the invitation unused. */
-    private Path install(Optional<Path> binaries) throws IOException {
-        Host.requirePackages(PACKAGES, options.installPackages(), text -> steps.doing("packages", text));
-        return new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("kubelet", text))
-                .install(List.of("kubelet"), binaries)
-                .resolve("kubelet");
+    private Executables install(NodeSettings settings) throws IOException {
+        Optional<Path> binaries =
+                Optional.of(settings.binaries()).filter(path -> !path.isEmpty()).map(Path::of);
+        UpstreamInstaller installer =
+                new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("binaries", text));
+        // The machines of a local zone use their host's runtime.
+        RuntimeExecutables runtime = RuntimeExecutables.install(
+                installer, binaries, settings.cgroupRoot().isEmpty());
+        Host.requirePackages(
+                PACKAGES.stream().filter(each -> !runtime.provides(each.name())).toList(),
+                options.installPackages(),
+                text -> steps.doing("packages", text));
+        return new Executables(installer.install(List.of("kubelet"), binaries).resolve("kubelet"), runtime);
     }
 
     /** The keys are on disk before the request is sent, because only the same node key can repeat it. */
-    private NodeFolder.State enroll(EnrollmentClient client, ZoneProfile zone, Allocatable offer, Capabilities hardware)
+    private NodeFolder.State enroll(
+            EnrollmentClient client,
+            ZoneProfile zone,
+            Allocatable offer,
+            Capabilities hardware,
+            RuntimeVersions runtime)
             throws IOException {
         TowerKeys.makeFolder();
         SigningKey nodeKey = KeyFile.readOrMake(TowerKeys.NODE);
         folder.trust(invitation.authority().certificate());
         recordMembership(
                 zone, TowerKeys.operator().map(key -> key.address().toString()).orElse(""));
+        Map<String, String> description = new HashMap<>(NodeDescription.hardwareLabels(hardware));
+        description.putAll(runtime.byProgram());
         Messages.Enroll request = new Messages.Enroll(
                 invitation.node(),
                 invitation.token(),
                 folder.certificateRequest(),
                 new MeshFolder(Places.MESH).ensureKey().base64(),
                 offer,
-                NodeDescription.hardwareLabels(hardware));
+                description);
         NodeFolder.State state = folder.store(client.enroll(request, nodeKey), Instant.now());
         EnrollmentChecks.requireSameKind(invitation, state);
         Allocatable granted = state.grant().allocatable();
@@ -157,10 +180,17 @@ public final class EnrolledJoin {
     private Service kubelet(Path executable, NodeFolder.State state, NodeSettings settings, Allocatable machine)
             throws IOException {
         Path config = folder.path().resolve("kubelet.json");
+        long diskBytes = Files.createDirectories(Places.KUBELET).toFile().getTotalSpace();
         PrivateFile.write(
                 config,
                 new KubeletConfiguration(
-                                folder, state, machine, Host.hasSystemd(), settings.cgroupRoot(), Kubelet.resolver())
+                                folder,
+                                state,
+                                machine,
+                                Host.hasSystemd(),
+                                settings.cgroupRoot(),
+                                Kubelet.resolver(),
+                                diskBytes)
                         .render());
         RegistryCredentials credentials = new RegistryCredentials(
                 folder.path().resolve("credentials"), state.zone().registry());

@@ -8,12 +8,14 @@ import java.util.stream.Stream;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.machine.DiskReserve;
 
 /**
  * The kubelet's configuration on an enrolled machine. Pure.
  *
  * @param machine the CPU and memory of the whole machine
  * @param cgroupRoot empty for the default
+ * @param diskBytes the size of the kubelet's file system
  */
 record KubeletConfiguration(
         NodeFolder folder,
@@ -21,12 +23,16 @@ record KubeletConfiguration(
         Allocatable machine,
         boolean systemd,
         String cgroupRoot,
-        Path resolver) {
+        Path resolver,
+        long diskBytes) {
     private static final int MAX_PIDS_PER_POD = 4096;
     private static final int RESERVED_PIDS = 4096;
     private static final long RESERVED_CPU_MILLIS = 250;
     private static final long MIN_RESERVED_BYTES = 768L << 20;
     private static final int RESERVED_MEMORY_DIVISOR = 16;
+    /** Ubuntu's unattended-upgrades caps logind's delay at this value, and the kubelet would not delay at all with a larger one. */
+    private static final String SHUTDOWN_GRACE = "30s";
+
     /** A resolv.conf takes three name servers. */
     private static final int MAX_NAME_SERVERS = 3;
 
@@ -69,6 +75,9 @@ record KubeletConfiguration(
                         state.zone().controlMachines().stream().map(ZoneProfile.Control::meshAddress))
                 .limit(MAX_NAME_SERVERS)
                 .forEach(config.putArray("clusterDNS")::add);
+        if (systemd) {
+            config.put("shutdownGracePeriod", SHUTDOWN_GRACE);
+        }
         config.withObject("/authentication/anonymous").put("enabled", false);
         config.withObject("/authentication/x509")
                 .put("clientCAFile", folder.authority().toString());
@@ -77,12 +86,22 @@ record KubeletConfiguration(
                 .put("cpu", (machine.cpuMillis() - granted.cpuMillis()) + "m")
                 .put("memory", Long.toString(machine.memoryBytes() - granted.memoryBytes()))
                 .put("pid", Integer.toString(RESERVED_PIDS));
+        String diskReserve = Long.toString(DiskReserve.ofNode(diskBytes, !cgroupRoot.isEmpty()));
         config.putObject("evictionHard")
                 .put("memory.available", "100Mi")
-                .put("nodefs.available", "1Gi")
+                .put("nodefs.available", diskReserve)
                 .put("nodefs.inodesFree", "5%")
-                .put("imagefs.available", "1Gi")
+                .put("imagefs.available", diskReserve)
+                .put("imagefs.inodesFree", "5%")
                 .put("pid.available", "5%");
+        config.putObject("evictionMinimumReclaim")
+                .put("nodefs.available", "512Mi")
+                .put("imagefs.available", "512Mi");
+        config.put("evictionPressureTransitionPeriod", "30s")
+                .put("containerLogMaxSize", "10Mi")
+                .put("containerLogMaxFiles", 5)
+                .put("containerLogMaxWorkers", 2)
+                .put("imageMaximumGCAge", "168h");
         return config.toPrettyString() + "\n";
     }
 }

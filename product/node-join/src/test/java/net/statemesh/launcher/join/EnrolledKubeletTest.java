@@ -44,9 +44,12 @@ class EnrolledKubeletTest {
                         new Allocatable(cpuMillis, mebibytes << 20),
                         true,
                         "",
-                        Path.of("/etc/resolv.conf"))
+                        Path.of("/etc/resolv.conf"),
+                        50L << 30)
                 .render());
 
+        assertThat(config.path("shutdownGracePeriod").asText()).isEqualTo("30s");
+        assertThat(config.at("/evictionHard/nodefs.available").asLong()).isEqualTo(5L << 30);
         assertThat(config.at("/systemReserved/cpu").asText()).isEqualTo(reservedCpu);
         assertThat(config.at("/systemReserved/memory").asLong()).isEqualTo(reservedMebibytes << 20);
     }

@@ -53,7 +53,7 @@ public final class UpstreamInstaller {
      * @param source a folder with the programs and a file {@code SHA256SUMS}
      */
     public Path install(List<String> programs, Optional<Path> source) throws IOException {
-        Optional<Path> local = source.or(() -> Optional.of(companion).filter(Files::isDirectory));
+        Optional<Path> local = localSource(source);
         List<Artifact> artifacts =
                 local.isPresent() ? ChecksumFile.artifacts(local.get(), programs) : pinnedFor(programs);
         String content = artifacts.stream().map(Artifact::sha256).collect(Collectors.joining());
@@ -68,6 +68,11 @@ public final class UpstreamInstaller {
     public void downloadAll() throws IOException {
         Files.deleteIfExists(root.resolve(ChecksumFile.NAME)); // it may describe another release
         installInto(root, pinned);
+    }
+
+    /** Returns the folder from which {@link #install} copies, or empty if it downloads. */
+    public Optional<Path> localSource(Optional<Path> source) {
+        return source.or(() -> Optional.of(companion).filter(Files::isDirectory));
     }
 
     private List<Artifact> pinnedFor(List<String> programs) {

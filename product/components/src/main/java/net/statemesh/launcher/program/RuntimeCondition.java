@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.program;
+
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Reason;
+import net.statemesh.api.node.RuntimeVersions;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.launcher.containerd.RuntimeExecutables;
+import net.statemesh.launcher.host.Host;
+import net.statemesh.node.kube.KubernetesApi;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the condition RuntimeVulnerable of an enrolled node up to date. */
+final class RuntimeCondition {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+    private volatile @Nullable RuntimeVersions reported;
+
+    Daemon reportTo(KubernetesApi api) {
+        return Daemon.start("runtime-condition", Set.of(IOException.class, KubernetesClientException.class), () -> {
+            RuntimeVersions versions = RuntimeExecutables.versionsOn(searchPath());
+            if (!versions.equals(reported)) {
+                api.patchNodeStatus(new NodeBuilder()
+                        .withNewStatus()
+                        .withConditions(of(versions, Instant.now()))
+                        .endStatus()
+                        .build());
+                reported = versions;
+            }
+            return INTERVAL;
+        });
+    }
+
+    private static String searchPath() throws IOException {
+        return Host.services().installed().stream()
+                .filter(service -> service.name().equals("containerd"))
+                .flatMap(service -> Stream.ofNullable(service.environment().get("PATH")))
+                .findFirst()
+                .orElse(RuntimeExecutables.OF_DISTRIBUTION.searchPath());
+    }
+
+    static NodeCondition of(RuntimeVersions versions, Instant now) {
+        Optional<String> problem = versions.problem();
+        return new NodeConditionBuilder()
+                .withType(ConditionTypes.RUNTIME_VULNERABLE)
+                .withStatus(problem.isPresent() ? "True" : "False")
+                .withReason(problem.isPresent() ? Reason.KNOWN_ESCAPES : Reason.NO_KNOWN_ESCAPES)
+                .withMessage(problem.map(text -> text + "; on the node, " + RuntimeVersions.REMEDY)
+                        .orElse("the node has runc " + versions.runc() + " and containerd " + versions.containerd()))
+                .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
+                .build();
+    }
+}
