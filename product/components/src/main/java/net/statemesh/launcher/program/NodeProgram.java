@@ -97,6 +97,7 @@ final class NodeProgram implements Program {
         AtomicBoolean needsStorage =
                 new AtomicBoolean(storage.map(Files::exists).orElse(true));
         try (RoleLife life = new RoleLife();
+                Daemon _ = HealthAssembly.onNode(folder, state.grant().name());
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer =
                         new ApiBalancer(NodeFolder.API_PORT, state.zone().inMesh(NodeFolder.API_PORT));
