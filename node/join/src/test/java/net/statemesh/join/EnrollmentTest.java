@@ -45,6 +45,7 @@ import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.GrantStore;
 import net.statemesh.join.grant.MeshGrants;
 import net.statemesh.join.grant.NodeTerms;
+import net.statemesh.join.grant.NodeWebhooks;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.InvitationToken;
@@ -405,6 +406,34 @@ class EnrollmentTest {
         await().ignoreExceptions().until(() -> client.renew(renewal, member.key).grant(), grant::equals);
         zone.advance(Duration.ofSeconds(1));
         assertFails(() -> client.check(guess), EnrollmentErrors.UNKNOWN_INVITATION, "does not know");
+    }
+
+    @Test
+    void onlyTheHolderOfAGrantSetsItsWebhookAndASuccessorDoesNotInheritIt() throws Exception {
+        Machine machine = new Machine();
+        NodeAssignment grant = machine.enroll("watched", invite("watched")).grant();
+        NodeWebhooks webhooks = new NodeWebhooks(zone.administrator);
+        String url = "https://hooks.example.test/secret";
+        machine.client.setWebhook(grant, url + "-old", machine.key);
+        machine.client.setWebhook(grant, url, machine.key);
+        assertFails(
+                () -> machine.client.setWebhook(grant, "", new Machine().key),
+                EnrollmentErrors.OTHER_KEY,
+                "no such grant");
+        assertFails(
+                () -> machine.client.setWebhook(grant, "http://example.test", machine.key),
+                EnrollmentErrors.INVALID,
+                "scheme");
+        assertThat(webhooks.of("watched")).contains(url);
+        machine.client.setWebhook(grant, "", machine.key);
+        assertThat(webhooks.of("watched")).isEmpty();
+
+        machine.client.setWebhook(grant, url, machine.key);
+        zone.nodes.revoke("watched", "it was sold");
+        assertThat(webhooks.of("watched")).isEmpty();
+        zone.advance(Duration.ofDays(1));
+        new Machine().enroll("watched", invite("watched"));
+        assertThat(webhooks.of("watched")).isEmpty();
     }
 
     @Test

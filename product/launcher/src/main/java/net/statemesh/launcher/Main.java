@@ -29,6 +29,7 @@ import net.statemesh.launcher.command.DownCommand;
 import net.statemesh.launcher.command.FilesMountCommand;
 import net.statemesh.launcher.command.HostCommands;
 import net.statemesh.launcher.command.MeshCommands;
+import net.statemesh.launcher.command.NodeAlertsCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
@@ -37,6 +38,7 @@ import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
+import net.statemesh.launcher.command.ZoneAlertsCommands;
 import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
 import net.statemesh.launcher.command.ZoneControlCommands;
@@ -176,6 +178,7 @@ public final class Main {
                         CommandEntry.leaf("upgrade", "Upgrade this control machine.", ZoneUpgradeCommand::new),
                         ZoneControlCommands.entry(),
                         ZoneEdgeCommands.entry(),
+                        ZoneAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "backup",
                                 "Write the state of a zone on this machine to an encrypted file.",
@@ -205,6 +208,7 @@ public final class Main {
                         "node",
                         "",
                         CommandEntry.leaf("join", "Join this machine to a zone.", NodeJoinCommand::new),
+                        NodeAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),
                         CommandEntry.leaf(

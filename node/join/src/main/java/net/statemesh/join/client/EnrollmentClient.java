@@ -89,6 +89,14 @@ public final class EnrollmentClient {
         callSigned(Messages.Leave.PATH, request, nodeKey, Messages.Leave.class);
     }
 
+    public void setWebhook(NodeAssignment grant, String url, SigningKey nodeKey) {
+        callSigned(
+                Messages.Alerts.PATH,
+                new Messages.Alerts(grant.name(), grant.id(), url),
+                nodeKey,
+                Messages.Alerts.class);
+    }
+
     public EdgeProfile edgeProfile(NodeAssignment grant, SigningKey nodeKey) {
         return callSigned(
                 Messages.Edge.PROFILE_PATH, new Messages.Edge(grant.name(), grant.id()), nodeKey, EdgeProfile.class);

@@ -32,6 +32,11 @@ public final class GrantRoles {
                 .build());
         all.addAll(configMapsRole(NAMESPACE, MESH_GROUP, "get", "list", "watch", "update"));
         all.addAll(configMapsRole(NAMESPACE, ENROLLMENT_GROUP, "get", "list", "watch", "create", "update", "delete"));
+        all.addAll(role(
+                NAMESPACE,
+                "statemesh-node-webhooks",
+                ENROLLMENT_GROUP,
+                rule("", "secrets", "create", "patch", "delete")));
         all.addAll(configMapsRole(SystemNames.NAMESPACE, ENROLLMENT_GROUP, "get"));
         all.addAll(role(
                 SystemNames.NAMESPACE,

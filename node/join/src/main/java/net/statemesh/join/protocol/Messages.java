@@ -58,6 +58,16 @@ public final class Messages {
         public static final String PATH = "/v1/leave";
     }
 
+    /** Sets the webhook for alerts about the sender's node, or removes it if it is empty. The response is the same without the URL. */
+    public record Alerts(String name, String grantId, String webhook) {
+        public static final String PATH = "/v1/alerts";
+
+        @Override
+        public String toString() {
+            return "Alerts[" + name + "]";
+        }
+    }
+
     /** A request of an edge machine. */
     public record Edge(String name, String grantId) {
         /** Asks for its {@link EdgeProfile}. */

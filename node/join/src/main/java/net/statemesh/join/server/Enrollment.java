@@ -31,6 +31,7 @@ import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.MeshGrants;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.grant.NodeTerms;
+import net.statemesh.join.grant.NodeWebhooks;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
@@ -119,6 +120,8 @@ public final class Enrollment {
             case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
             case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
             case Messages.Leave.PATH -> leave(EnrollmentJson.read(signed.payload(), Messages.Leave.class), nodeKey);
+            case Messages.Alerts.PATH ->
+                setWebhook(EnrollmentJson.read(signed.payload(), Messages.Alerts.class), nodeKey);
             case Messages.Edge.PROFILE_PATH, Messages.Edge.PUBLISH_PATH, Messages.SignHost.PATH ->
                 handleEdge(path, signed.payload(), nodeKey);
             default -> throw new IOException("this version has no such operation");
@@ -215,6 +218,13 @@ public final class Enrollment {
         MachineEntry entry = EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
         EnrollmentRules.requireNotRevoked(entry);
         return issue(entry, CertificateRequest.parse(request.certificateRequest()));
+    }
+
+    private Messages.Alerts setWebhook(Messages.Alerts request, String nodeKey) {
+        MachineEntry entry = EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
+        EnrollmentRules.requireNotRevoked(entry);
+        new NodeWebhooks(client).set(entry, request.webhook());
+        return new Messages.Alerts(request.name(), request.grantId(), "");
     }
 
     private Messages.Leave leave(Messages.Leave request, String nodeKey) {

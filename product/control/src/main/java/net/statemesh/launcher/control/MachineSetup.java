@@ -23,6 +23,7 @@ import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.launcher.prometheus.Alertmanager;
 import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.machine.DnsNames;
 
@@ -147,6 +148,7 @@ public record MachineSetup(ControlPlane plane, Optional<Path> source, boolean ma
         }
         Host.prepareBuilds(mayInstall, line -> progress.doing("packages", line));
         new Prometheus(machine.folder()).enableIfAvailable(mayInstall, line -> progress.doing("metrics", line));
+        Alertmanager.installIfAvailable(mayInstall, line -> progress.doing("alerts", line));
         return machine.record().withBinaries(binaries);
     }
 

@@ -8,11 +8,11 @@ import java.util.Set;
 import net.statemesh.launcher.process.Command;
 
 /**
- * The services that the packages docker-registry and prometheus start, which listen on all addresses without authentication. A zone does
+ * The services that the packages of the registry, Prometheus and Alertmanager start, which listen on all addresses without authentication. A zone does
  * not use them. A service that was installed earlier is left alone.
  */
 final class RegistryService implements AutoCloseable {
-    private static final Set<String> PACKAGES = Set.of("docker-registry", "prometheus");
+    private static final Set<String> PACKAGES = Set.of("docker-registry", "prometheus", "prometheus-alertmanager");
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
 
     private final List<String> masked;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.prometheus;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
@@ -17,10 +17,11 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.preflight.RequiredPackage;
-import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.Json;
 
 /** The distribution's Prometheus, configured for one zone. It runs as the user {@code prometheus}, and accepts queries only from the master. */
 public record Prometheus(ZoneFolder folder) {
@@ -36,25 +37,18 @@ public record Prometheus(ZoneFolder folder) {
 
     private static final RequiredPackage PACKAGE = new RequiredPackage(NAME, List.of(NAME), List.of("/usr/bin"));
 
-    /** The user may be unable to enter the zone folder, so the process sees its files here, in a private mount namespace. */
-    private static final String MOUNT_POINT = "/var/lib/prometheus";
-
-    private static final String START = "mount --bind \"$0\" " + MOUNT_POINT + " && cd " + MOUNT_POINT
-            + " && chown -h prometheus: data *.yml *.crt *.key"
-            + " && exec setpriv --reuid=prometheus --regid=prometheus --clear-groups --no-new-privs \"$@\"";
-
     /** Turns the metrics history on if the package is or can be installed. A zone works without it. */
     public void enableIfAvailable(boolean mayInstall, Consumer<String> progress) throws IOException {
         try {
             Host.requirePackages(List.of(PACKAGE), mayInstall, progress);
-            Files.createDirectories(home());
+            Files.createDirectories(home().path());
         } catch (StateMeshException e) {
             progress.accept("the zone keeps no metrics history, because " + e.sentence());
         }
     }
 
     public boolean isEnabled() {
-        return Files.isDirectory(home()) && PACKAGE.location("").isPresent();
+        return Files.isDirectory(home().path()) && PACKAGE.location("").isPresent();
     }
 
     /** Adds the identity that Prometheus and the master use with each other, if the history is enabled. */
@@ -65,16 +59,32 @@ public record Prometheus(ZoneFolder folder) {
     }
 
     public Path config() {
-        return home().resolve("prometheus.yml");
+        return home().file("prometheus.yml");
+    }
+
+    public Path rules() {
+        return home().file(AlertRules.FILE);
     }
 
     /** Configures it to scrape {@link ApplicationMetrics} at the IP addresses in {@code masters}. */
     public void writeFiles(String address, List<String> masters) throws IOException {
-        Files.createDirectories(home().resolve("data"), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
-        Files.setPosixFilePermissions(home(), PosixFilePermissions.fromString("rwx--x--x"));
-        write("address", address);
-        write("ca.crt", Files.readString(folder.certificate(ZonePki.ZONE_CA)));
-        write("tls.crt", Files.readString(folder.certificate(NAME)));
+        writeFiles(address, masters, "");
+    }
+
+    /** Also configures the alerting rules. */
+    public void writeFiles(String address, List<String> masters, AlertRules rules) throws IOException {
+        home().create();
+        home().write(AlertRules.FILE, AlertRules.text());
+        new Alertmanager(folder).preparePrometheus();
+        writeFiles(address, masters, rules.configuration());
+    }
+
+    private void writeFiles(String address, List<String> masters, String alerting) throws IOException {
+        ServerFolder home = home();
+        home.create();
+        home.write("address", address);
+        home.write("ca.crt", Files.readString(folder.certificate(ZonePki.ZONE_CA)));
+        home.write("tls.crt", Files.readString(folder.certificate(NAME)));
         CertificateAuthority.loadOrCreate(
                 folder.certificate(CLIENT),
                 folder.key(CLIENT),
@@ -83,16 +93,12 @@ public record Prometheus(ZoneFolder folder) {
                 ZonePki.AUTHORITY_VALIDITY,
                 Clock.systemUTC(),
                 new SecureRandom());
-        write("client.crt", Files.readString(folder.certificate(CLIENT)));
-        write("tls.key", Files.readString(folder.key(NAME)));
-        write("web.yml", """
-    tls_server_config:
-      cert_file: tls.crt
-      key_file: tls.key
-      client_auth_type: RequireAndVerifyClientCert
-      client_ca_file: client.crt
-    """);
-        write("prometheus.yml", """
+        home.write("client.crt", Files.readString(folder.certificate(CLIENT)));
+        home.write("tls.key", Files.readString(folder.key(NAME)));
+        home.requireClientsOf("client", "tls");
+        home.write(
+                "prometheus.yml",
+                """
     scrape_configs:
       - job_name: applications
         scrape_interval: %ds
@@ -101,47 +107,57 @@ public record Prometheus(ZoneFolder folder) {
         static_configs:
           - targets: %s
     """.formatted(
-                        SCRAPE_SECONDS,
-                        masters.stream()
-                                .map(master -> "'" + master + ":" + ApplicationMetrics.PORT + "'")
-                                .toList()));
+                                        SCRAPE_SECONDS,
+                                        masters.stream()
+                                                .map(master -> "'" + master + ":" + ApplicationMetrics.PORT + "'")
+                                                .toList())
+                        + alerting);
     }
 
     /** The command, which root runs. */
     public List<String> command(String address) {
-        return List.of(
-                "unshare",
-                "--mount",
-                "sh",
-                "-c",
-                START,
-                home().toString(),
-                "/usr/bin/prometheus",
-                "--config.file=prometheus.yml",
-                "--web.config.file=web.yml",
-                "--web.listen-address=" + address + ":" + PORT,
-                "--storage.tsdb.path=data",
-                "--storage.tsdb.retention.time=" + RETENTION_DAYS + "d",
-                "--storage.tsdb.retention.size=10GB",
-                "--query.max-concurrency=4",
-                "--query.max-samples=5000000",
-                "--query.timeout=20s",
-                "--log.level=warn");
+        return home().command(
+                        "/usr/bin/prometheus",
+                        "--config.file=prometheus.yml",
+                        "--web.config.file=web.yml",
+                        "--web.listen-address=" + address + ":" + PORT,
+                        "--storage.tsdb.path=data",
+                        "--storage.tsdb.retention.time=" + RETENTION_DAYS + "d",
+                        "--storage.tsdb.retention.size=10GB",
+                        "--query.max-concurrency=4",
+                        "--query.max-samples=5000000",
+                        "--query.timeout=20s",
+                        "--log.level=warn");
     }
 
-    String address() throws IOException {
-        return Files.readString(home().resolve("address"));
-    }
-
-    /** Prometheus reads its TLS files for each connection, so an unchanged file must keep its owner. */
-    private void write(String name, String text) throws IOException {
-        Path file = home().resolve(name);
-        if (Files.notExists(file) || !Files.readString(file).equals(text)) {
-            AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
+    /** Returns why it does not respond. */
+    public Optional<String> problem() {
+        try {
+            return api().problem();
+        } catch (IOException | StateMeshException e) {
+            return Optional.of("its files cannot be read: " + e.getMessage());
         }
     }
 
-    private Path home() {
-        return folder.root().resolve(NAME);
+    /** Returns the pending and firing alerts. */
+    public List<JsonNode> alerts() throws IOException {
+        return Json.standard()
+                .readTree(api().get("/api/v1/alerts"))
+                .at("/data/alerts")
+                .valueStream()
+                .toList();
+    }
+
+    private ServerApi api() throws IOException {
+        return new ServerApi(
+                address() + ":" + PORT, MutualTls.of(folder, CLIENT).getSocketFactory());
+    }
+
+    String address() throws IOException {
+        return Files.readString(home().file("address"));
+    }
+
+    ServerFolder home() {
+        return new ServerFolder(folder.root().resolve(NAME));
     }
 }

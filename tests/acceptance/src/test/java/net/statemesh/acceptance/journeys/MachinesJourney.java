@@ -3,6 +3,7 @@ package net.statemesh.acceptance.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import net.statemesh.acceptance.Shell;
 
@@ -51,8 +52,23 @@ final class MachinesJourney extends Journey implements Journey.WithFinish {
     }
 
     @Override
-    public void finish() {
+    public void finish() throws IOException {
         String node = setup.nodesByLoad().getFirst();
+        try (AlertWebhook hook = AlertWebhook.setFor(setup)) {
+            assertThat(owner().statemesh("zone", "alerts", "remove").exitCode()).isEqualTo(4);
+            assertThat(on(
+                                    node,
+                                    "echo " + hook.url().replace("http:", "https:")
+                                            + " | statemesh node alerts set --webhook-file -")
+                            .err())
+                    .contains("address is not allowed");
+            on(node, "statemesh node alerts remove").succeeded();
+            leaveAndRejoin(node);
+            eventually(() -> assertThat(hook.hasSeenWatchdog()).isTrue());
+        }
+    }
+
+    private void leaveAndRejoin(String node) {
         String name = customer.name();
         String join = setup.zone().joinCommand(node);
 

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.prometheus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import net.statemesh.launcher.folder.ZoneFolder;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AlertRulesTest {
+    @Test
+    void everyAlertLinksToItsRunbookEntryAndHasATestCase() throws IOException {
+        List<String> names = new ArrayList<>(List.of(Notification.test(Map.of()).name()));
+        for (String rule :
+                Stream.of(AlertRules.text().split("- alert: ")).skip(1).toList()) {
+            String name = rule.lines().findFirst().orElseThrow();
+            names.add(name);
+            assertThat(rule).contains("runbook_url: " + Notification.RUNBOOK + name.toLowerCase(Locale.ROOT) + "\n");
+            assertThat(cases()).contains(name);
+        }
+        Path root = Path.of(System.getProperty("statemesh.root"));
+        assertThat(Files.readAllLines(root.resolve("docs/operate/runbook.md")))
+                .filteredOn(line -> line.startsWith("## "))
+                .map(line -> line.substring(3))
+                .containsExactlyInAnyOrderElementsOf(names);
+        assertThat(root.resolve("product/packages/deb")).content().contains("runbook");
+    }
+
+    @Test
+    @Tag("acceptance")
+    void promtoolPassesTheCases(@TempDir Path folder) throws Exception {
+        new Prometheus(new ZoneFolder(folder)).enableIfAvailable(true, _ -> {});
+        Files.writeString(folder.resolve(AlertRules.FILE), AlertRules.text());
+        Path cases = Files.writeString(folder.resolve("cases.yml"), cases());
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", cases.toString())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(promtool.getInputStream().readAllBytes(), UTF_8)).contains("SUCCESS");
+        assertThat(promtool.waitFor()).isZero();
+    }
+
+    private static String cases() throws IOException {
+        try (InputStream in = AlertRulesTest.class.getResourceAsStream("rule-cases.yml")) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}
