@@ -158,6 +158,7 @@ public final class Enrollment {
         return GrantStore.retryOnConflict(() -> {
             MachineEntry entry =
                     EnrollmentRules.requireInvited(find(request.name()), request.token(), nodeKey, clock.instant());
+            RuntimeAdmission.check(client, entry, request);
             CertificateRequest tlsKey = CertificateRequest.parse(request.certificateRequest());
             WireGuardKey meshKey = new WireGuardKey(request.wireGuardKey());
             store.requireUnused(meshKey, entry.name());
