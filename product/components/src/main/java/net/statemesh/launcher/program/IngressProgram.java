@@ -33,6 +33,7 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
+import net.statemesh.launcher.up.Progress;
 import net.statemesh.zone.install.RouterPods;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +157,7 @@ public final class IngressProgram implements Program {
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         try (RoleLife life = new RoleLife();
-                Router router = start(RouterConfig.read(options.file("--config")));
+                Router router = start(DnsAddresses.addTo(RouterConfig.read(options.file("--config"))));
                 Daemon _ = Meters.inRouter(router)) {
             life.untilSignalled();
         }
@@ -229,7 +230,7 @@ public final class IngressProgram implements Program {
             throws IOException {
         List<String> https = List.of("[::]:" + zone.httpsPort());
         int dnsPort = zone.edge().dnsPort();
-        // Public DNS binds one address, because systemd-resolved and cluster DNS use port 53 on others.
+        // DnsAddresses adds the other external addresses when the router starts.
         return new RouterConfig(
                 credentials.kubeconfig(),
                 https,

@@ -51,10 +51,22 @@ public record CertificateRenewal(ControlPlane plane) {
         for (ControlComponent component : plane.components(machine)) {
             if (!component.identities().isEmpty()) {
                 plane.services().start(List.of(ControlPlane.service(machine, component)));
-                plane.awaitReady(component);
+                awaitReady(machine, component);
             }
         }
         Files.delete(unfinished(machine));
+    }
+
+    /** A service that writes at its start cannot become ready while etcd is full, and the remaining ones still need their certificates. */
+    private void awaitReady(ControlMachine machine, ControlComponent component) throws IOException {
+        try {
+            plane.awaitReady(component);
+        } catch (StateMeshException e) {
+            if (!new EtcdComponent(machine).isFull()) {
+                throw e;
+            }
+            plane.progress().doing(component.name(), "warning: it is not ready, and etcd is full");
+        }
     }
 
     /** Returns when the first certificate expires. */

@@ -141,13 +141,14 @@ public record ControlJoin(String address, boolean behindNat, Optional<String> ma
         setup.plane().services().start(List.of(ControlPlane.service(machine, new EtcdComponent(machine))));
     }
 
-    private ControlMember contact(ControlMachine machine) {
+    private ControlMember contact(ControlMachine machine) throws IOException {
         return JoinContact.find(
                 machine.folder(),
+                address,
                 machine.record().members().stream()
                         .filter(member -> !member.address().equals(address))
                         .toList(),
-                setup.plane().clock());
+                setup.plane());
     }
 
     private static KubernetesClient client(ControlMachine machine, ControlMember contact) {

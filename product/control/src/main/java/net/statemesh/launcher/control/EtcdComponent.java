@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import net.statemesh.cluster.etcd.EtcdClient;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
@@ -46,6 +47,15 @@ record EtcdComponent(ControlMachine machine) implements ControlComponent {
 
     @Override
     public Optional<String> missing() {
-        return HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + EtcdServer.STATUS_PORT + "/health");
+        return health("?exclude=" + EtcdClient.SPACE_ALARM);
+    }
+
+    /** Returns whether etcd works, but refuses writes for lack of space. */
+    boolean isFull() {
+        return health("").isPresent() && missing().isEmpty();
+    }
+
+    private Optional<String> health(String query) {
+        return HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + EtcdServer.STATUS_PORT + "/health" + query);
     }
 }

@@ -21,6 +21,7 @@ import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlPeers;
+import net.statemesh.launcher.control.EtcdFirewall;
 import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.machine.RegionTraffic;
@@ -161,6 +162,7 @@ public final class ZoneControlCommands {
                                 + peers.machine().settings().name() + " from this machine?")) {
                     peers.plane().removeServices();
                     Mesh.remove();
+                    EtcdFirewall.remove();
                     Tunnel.remove(RegionTraffic.INTERFACE_PREFIX);
                     Path aside = Files.move(
                             folder.root(),

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.etcd;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.ClusterErrors;
@@ -18,7 +21,14 @@ import net.statemesh.machine.SystemProgram;
  * {@link ClusterErrors#ETCD_FAILED}.
  */
 public final class EtcdClient {
+    public static final String SPACE_ALARM = "NOSPACE";
+
+    private static final String SLOW = "--command-timeout=10m";
+
     private final List<String> etcdctl;
+
+    /** @param usedBytes the part of the database file that a defragmentation keeps */
+    public record Status(long revision, long sizeBytes, long usedBytes) {}
 
     EtcdClient(Path binaries, Path pki, String address) {
         etcdctl = List.of(
@@ -29,9 +39,47 @@ public final class EtcdClient {
                 "--key=" + pki.resolve(EtcdServer.CLIENT_IDENTITY + ".key"));
     }
 
-    /** Returns whether the member responds and its cluster has a quorum. */
+    /** Returns whether the member responds and its cluster has a quorum, even if it is full. */
     public boolean isHealthy() throws IOException {
-        return Executable.system(command("endpoint", "health")).succeeded();
+        return Executable.system(command("get", "health")).succeeded();
+    }
+
+    public Status status() throws IOException {
+        JsonNode status = Json.standard()
+                .readTree(run("report its size", command("endpoint", "status", "--write-out=json")))
+                .at("/0/Status");
+        return new Status(
+                status.at("/header/revision").asLong(),
+                status.path("dbSize").asLong(),
+                status.path("dbSizeInUse").asLong());
+    }
+
+    /** Returns the kinds of the alarms of all members. */
+    public Set<String> alarms() throws IOException {
+        return run("list its alarms", command("alarm", "list"))
+                .lines()
+                .filter(line -> line.contains("alarm:"))
+                .map(line -> line.replaceFirst(".*alarm:", "").strip())
+                .collect(Collectors.toSet());
+    }
+
+    /** Clears the alarms of every kind. */
+    public void disarm() throws IOException {
+        run("clear its alarms", command("alarm", "disarm"));
+    }
+
+    /** Discards the history on all members. */
+    public void compact() throws IOException {
+        SystemProgram.Result result =
+                Executable.system(command("compact", Long.toString(status().revision()), "--physical", SLOW));
+        if (!result.errors().contains("has been compacted")) {
+            output("discard its history", result);
+        }
+    }
+
+    /** Shrinks the member's file. It serves no request meanwhile. */
+    public void defragment() throws IOException {
+        run("defragment its database", command("defrag", SLOW));
     }
 
     public List<EtcdMember> members() throws IOException {
@@ -87,7 +135,10 @@ public final class EtcdClient {
     }
 
     static String run(String purpose, List<String> command) throws IOException {
-        SystemProgram.Result result = Executable.system(command);
+        return output(purpose, Executable.system(command));
+    }
+
+    private static String output(String purpose, SystemProgram.Result result) {
         if (!result.succeeded()) {
             throw new StateMeshException(
                     ClusterErrors.ETCD_FAILED,

@@ -32,7 +32,7 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
     public static final int PEER_PORT = 2380;
     public static final int STATUS_PORT = 2381;
 
-    private static final long QUOTA_BYTES = 8L << 30;
+    public static final long QUOTA_BYTES = 8L << 30;
 
     /** More than any zone writes. */
     private static final long REVISIONS_PER_SECOND = 100_000;
@@ -81,6 +81,11 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
                     .put("trusted-ca-file", pki.resolve(AUTHORITY + ".crt").toString())
                     .put("client-cert-auth", true);
         }
+        // etcd compares a peer's source address with the addresses in its certificate, unless it has none.
+        // A machine with a floating address connects from another one.
+        config.withObjectProperty("peer-transport-security")
+                .put("client-cert-file", pki.resolve(CLIENT_IDENTITY + ".crt").toString())
+                .put("client-key-file", pki.resolve(CLIENT_IDENTITY + ".key").toString());
         String revision = Sha256.of(config.toString());
         config.put("initial-cluster-state", mayFound ? "new" : "existing")
                 .put("initial-cluster", initialCluster(peers));
