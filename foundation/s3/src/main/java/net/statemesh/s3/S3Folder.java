@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URL;
 import java.net.UnknownHostException;
+import java.nio.channels.ReadableByteChannel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -178,6 +180,16 @@ public final class S3Folder implements AutoCloseable {
                 () -> client.putObject(request -> request.bucket(bucket).key(folder + name), body));
     }
 
+    /** Starts to write an object of unknown size. */
+    public S3Upload upload(String name) throws IOException {
+        return new S3Upload(this, client, bucket, folder + name, name);
+    }
+
+    /** Reads an object in ranges, so that a broken connection repeats only one of them. */
+    public ReadableByteChannel download(String name, long sizeBytes) {
+        return new S3Download(this, name, sizeBytes);
+    }
+
     public void delete(String name) throws IOException {
         exchange("delete", name, () -> {
             try {
@@ -239,7 +251,7 @@ public final class S3Folder implements AutoCloseable {
         return Stream.concat(objects, folders).toList();
     }
 
-    private <T> T exchange(String verb, String name, Supplier<T> exchange) throws IOException {
+    <T> T exchange(String verb, String name, Supplier<T> exchange) throws IOException {
         requireAllowed();
         try {
             return exchange.get();

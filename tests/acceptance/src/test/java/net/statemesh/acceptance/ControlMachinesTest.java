@@ -21,7 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ControlMachinesTest {
     private static final String JOIN =
             "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";
-    private static final String RESTORE = "statemesh zone restore /srv/zone.age" + BareMachines.BINARIES;
+    private static final int STORE = 7;
+    private static final String KEYS =
+            "export AWS_ACCESS_KEY_ID=backups AWS_SECRET_ACCESS_KEY=secret AWS_ENDPOINT_URL=http://192.0.2.7:8333; ";
+    private static final String SCHEDULE = "statemesh zone backup s3://backups/z --schedule @yearly --keep 1";
+    private static final String RESTORE = KEYS + "statemesh zone restore s3://backups/z" + BareMachines.BINARIES;
     private static final String REVISION = "kubectl create configmap marker -o jsonpath={.metadata.resourceVersion}";
     private static final String CONTROL_PLANE =
             " statemesh-{etcd,kube-apiserver,kube-controller-manager,zone-master,zone-storage,enrollment,registry,chain}";
@@ -36,6 +40,9 @@ class ControlMachinesTest {
     void connect(@TempDir Path work) throws IOException {
         machines = new BareMachines(work);
         zone = new BareZone(machines);
+        new Shell()
+                .run("sh", "-ec", "cp \"$(command -v weed)\" \"$0\"", work + "/files/weed")
+                .succeeded();
     }
 
     @AfterEach
@@ -63,8 +70,15 @@ class ControlMachinesTest {
         createThreeControlMachinesAndTwoNodes();
         zone.deploy(1, "statemesh", "notes", " --volume data:/data:512Mi");
         deploysContinueWithoutTheFirstMachine();
+        startBucket();
+        // The first machine is lost but still listed, so the second one must step in.
+        scheduleBackups(3);
+        assertThat(addressesOfBackups(3)).containsExactly("192.0.2.2");
         anotherMachineTakesOverTheChain();
-        machines.run(2, "statemesh zone backup /srv/zone.age");
+        machines.run(2, "statemesh zone backup --now");
+        assertThat(addressesOfBackups(3))
+                .as("the backups that retention has left")
+                .containsExactly("192.0.2.2");
         long revision = Long.parseLong(machines.run(2, REVISION));
         workloadsServeWithoutTheControlPlane();
         restoreBringsBackTheChainNodesAndVolumes(revision);
@@ -156,11 +170,16 @@ class ControlMachinesTest {
 
     private void restoreBringsBackTheLedgerAndTheRevocation() throws IOException {
         machines.eventually(1, "statemesh bill credit 5 --reason Trial --id trial");
-        machines.run(1, "statemesh zone backup /srv/zone.age");
+        startBucket();
+        machines.refuses(1, KEYS + "AWS_SECRET_ACCESS_KEY=wrong " + SCHEDULE, "AWS_SECRET_ACCESS_KEY");
+        machines.refuses(1, "statemesh zone backup --status", "no backup schedule");
+        scheduleBackups(1);
         machines.powerOff(1);
         machines.powerOn(1, "control-1", "replacement");
 
+        assertThat(addressesOfBackups(1)).containsExactly("192.0.2.1");
         machines.run(1, RESTORE);
+        machines.run(1, "statemesh zone backup --now; statemesh zone backup --status");
 
         assertThat(requestAsNode(1)).isEqualTo("403");
         assertThat(machines.attempt(1, "statemesh bill -o json")
@@ -168,6 +187,29 @@ class ControlMachinesTest {
                         .findPath("creditMicros")
                         .asLong())
                 .isEqualTo(5_000_000);
+    }
+
+    private void startBucket() throws IOException {
+        machines.powerOn(STORE, "store", "store");
+        machines.run(
+                STORE,
+                KEYS
+                        + "mkdir /var/weed; /srv/weed server -dir=/var/weed -ip=127.0.0.1 -master.port.grpc=19334 -master.peers=none"
+                        + " -master.telemetry=false -master.volumeSizeLimitMB=256 -volume.max=100 -s3 -s3.ip.bind=192.0.2.7 -s3.port.iceberg=0 >/run/weed.log 2>&1 &");
+        machines.eventually(
+                STORE,
+                "curl -fsS -m 30 -X PUT --aws-sigv4 aws:amz:us-east-1:s3 --user backups:secret -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' http://192.0.2.7:8333/backups");
+    }
+
+    private void scheduleBackups(int control) {
+        machines.run(control, KEYS + SCHEDULE);
+        machines.eventually(control, "statemesh zone backup --status -o json | grep lastSuccess");
+    }
+
+    private List<String> addressesOfBackups(int machine) {
+        return machines.attempt(machine, KEYS + "statemesh zone restore s3://backups/z --list -o json")
+                .json()
+                .findValuesAsText("address");
     }
 
     /** Returns the HTTP status with which a machine's API server responds to the certificate of node-5. */

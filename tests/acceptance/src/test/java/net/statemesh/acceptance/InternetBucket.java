@@ -11,7 +11,7 @@ import java.util.UUID;
 
 /** A customer's own bucket outside the zone, on SeaweedFS. */
 public final class InternetBucket implements AutoCloseable {
-    static final String KEY = "customer-key";
+    public static final String KEY = "customer-key";
 
     /** Requests are bound to this interface, so that none takes the default route when the namespace is missing. */
     private final String link = "sm-s3-" + UUID.randomUUID().toString().substring(0, 8);

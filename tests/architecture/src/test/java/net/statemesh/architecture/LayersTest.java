@@ -86,15 +86,16 @@ class LayersTest {
             host: api billing cli client cluster daemon datapath deploy directory errors evm identity join machine \
                 network node payments postgres
             services: host api builder daemon deploy errors identity images ingress machine mesh postgres storage zone
-            control: host services api billing client cluster contracts daemon errors evm identity join machine mesh \
-                validator zone
+            control: host services api billing client cluster contracts cron daemon errors evm identity join machine \
+                mesh validator zone
             components: host services control api billing bridge cli client cluster console contracts daemon datapath \
                 deploy directory errors evm gateway identity images ingress join kube-embedded machine mesh metering \
                 mounts network node payments postgres storage tower validator volumes zone
             node-join: host control components api cli client cluster contracts deploy errors evm identity images join \
                 machine mesh mounts network node tower
             lifecycle: host services control components api billing bridge cli client cluster contracts daemon deploy \
-                directory errors evm gateway identity join kube-embedded machine node payments tower validator volumes
+                directory errors evm gateway identity join kube-embedded machine node payments s3-client tower validator \
+                volumes
             launcher: host services control components node-join lifecycle api cli client cluster contracts daemon \
                 datapath deploy errors evm files gateway identity images join machine mesh network node payments \
                 s3-client storage tower validator zone

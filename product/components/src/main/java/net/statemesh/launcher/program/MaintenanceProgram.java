@@ -25,8 +25,9 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.LogRotation;
+import net.statemesh.machine.Parts;
 
-/** Renews the certificates of a control machine, follows the zone's billing settings, and rotates its router's access log. */
+/** Renews the certificates of a control machine, looks after its etcd member, takes scheduled backups, follows the zone's billing settings, and rotates its router's access log. */
 final class MaintenanceProgram implements Program {
     private static final String NAME = "zone-maintenance";
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(20);
@@ -71,6 +72,7 @@ final class MaintenanceProgram implements Program {
                         "ledger",
                         Set.of(IOException.class, StateMeshException.class, KubernetesClientException.class),
                         () -> followBilling(folder, administrator));
+                Parts _ = DatastoreMaintenance.start(folder, administrator);
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     LogRotation.rotate(folder.ingress());
                     return ROTATION_INTERVAL;

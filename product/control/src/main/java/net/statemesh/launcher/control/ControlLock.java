@@ -25,7 +25,7 @@ public final class ControlLock {
                 file,
                 () -> new StateMeshException(
                         LauncherErrors.ZONE_BUSY,
-                        "another command or a certificate renewal is changing this control machine.",
+                        "another command, a scheduled backup or maintenance is using this control machine.",
                         List.of("it holds " + file),
                         List.of("wait until it has finished, then try again")),
                 PosixFilePermissions.asFileAttribute(AtomicFile.OWNER_ONLY));

@@ -24,16 +24,6 @@ public final class EtcdFirewall {
     private static final Duration REINSTALL_INTERVAL = Duration.ofMinutes(1);
 
     private static final String REMOVAL = "add table inet statemesh_etcd\ndelete table inet statemesh_etcd\n";
-    private static final String RULES = """
-            table inet statemesh_etcd {
-              chain input {
-                type filter hook input priority -10;
-                iif lo accept
-                tcp dport { %1$d, %2$d } ip saddr { %3$s } accept
-                tcp dport { %1$d, %2$d } drop
-              }
-            }
-            """;
 
     private List<String> installed = List.of();
     private Instant installedAt = Instant.EPOCH;
@@ -85,14 +75,23 @@ public final class EtcdFirewall {
     private void install(List<String> allowed, Instant now) {
         if (!allowed.equals(installed)
                 || Duration.between(installedAt, now).abs().compareTo(REINSTALL_INTERVAL) > 0) {
-            Command.run(
-                    List.of("nft", "-f", "-"),
-                    REMOVAL
-                            + RULES.formatted(
-                                    EtcdServer.CLIENT_PORT, EtcdServer.PEER_PORT, String.join(", ", allowed)));
+            Command.run(List.of("nft", "-f", "-"), REMOVAL + rules(allowed));
             installed = allowed;
             installedAt = now;
         }
+    }
+
+    private static String rules(List<String> allowed) {
+        return """
+                table inet statemesh_etcd {
+                  chain input {
+                    type filter hook input priority -10;
+                    iif lo accept
+                    tcp dport { %1$d, %2$d } ip saddr { %3$s } accept
+                    tcp dport { %1$d, %2$d } drop
+                  }
+                }
+                """.formatted(EtcdServer.CLIENT_PORT, EtcdServer.PEER_PORT, String.join(", ", allowed));
     }
 
     public static void remove() {

@@ -66,6 +66,11 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
         return new PostgresServer(home(folder), port, "billing");
     }
 
+    /** Returns the folder in which the zone's own server keeps its tables. */
+    public Path tables() {
+        return ownServer().data().resolve("base");
+    }
+
     public DatabaseUrl url() throws IOException {
         Optional<PostgresServer> own = server();
         return own.isPresent()
@@ -76,6 +81,11 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
 
     /** Writes the ledger into the billing folder, where a backup finds it. A stopped server is started for that time. */
     public void dump(Consumer<String> progress) throws IOException {
+        dump(progress, problem -> progress.accept("warning: " + problem));
+    }
+
+    /** Tells {@code outdated}, which may throw, if the copy can lack commits. */
+    public void dump(Consumer<String> progress, Consumer<String> outdated) throws IOException {
         LedgerRecord record = LedgerRecord.in(folder);
         if (record.isReplicated()
                 && !Listening.at("127.0.0.1:" + port)
@@ -95,7 +105,7 @@ public record LedgerDatabase(ZoneFolder folder, int port) {
         try (Closeable _ = stopped.isPresent() ? stopped.get().startTemporarily() : () -> {};
                 Database database = new Database(url())) {
             if (record.isReplicated() && ReplicationState.of(database).isDetached()) {
-                progress.accept("warning: this machine does not follow a primary, so its ledger may be outdated");
+                outdated.accept("this machine does not follow a primary, so its ledger may be outdated");
             }
             Path dump = BillingRecord.home(folder).resolve(BillingConfig.DUMP);
             Ledger.SCHEMA.dump(database, dump);

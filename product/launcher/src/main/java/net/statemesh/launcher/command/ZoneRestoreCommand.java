@@ -8,17 +8,25 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.output.Table;
+import net.statemesh.launcher.backup.BackupBucket;
 import net.statemesh.launcher.backup.BackupManifest;
+import net.statemesh.launcher.backup.BackupSource;
 import net.statemesh.launcher.backup.ControlBackup;
 import net.statemesh.launcher.backup.ControlRestore;
 import net.statemesh.launcher.backup.RestoreResult;
+import net.statemesh.launcher.backup.StoredBackup;
+import net.statemesh.launcher.backup.ZoneBackupErrors;
 import net.statemesh.launcher.backup.ZoneRestore;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
@@ -40,13 +48,15 @@ import picocli.CommandLine.Spec;
             "Restore a backup into an empty folder (--data DIR), or into the stopped zone that it was taken from.",
             "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
             "An existing chain is left as it is. Without one, a local zone starts a new chain, and a control machine continues that of the backup.",
-            "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install and --timeout apply."
+            "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install and --timeout apply.",
+            ZoneBucketOptions.HELP
         },
         footer = {
             "",
             "Examples:",
             "  statemesh zone restore zone.age --verify",
-            "  sudo statemesh zone restore zone.age --data /srv/zone"
+            "  sudo statemesh zone restore zone.age --data /srv/zone",
+            "  statemesh zone restore s3://backups/eu-1"
         },
         mixinStandardHelpOptions = true)
 public final class ZoneRestoreCommand implements Callable<Integer> {
@@ -57,8 +67,17 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "A file written by 'statemesh zone backup'.")
-    private Path file = Path.of("");
+    @Parameters(
+            paramLabel = "FILE",
+            description =
+                    "A file written by 'statemesh zone backup', the URL of a backup in a bucket, or that of its folder for the newest verified one.")
+    private String location = "";
+
+    @Option(names = "--list", description = "Only list the backups in a bucket's folder.")
+    private boolean onlyLists;
+
+    @Mixin
+    private final ZoneBucketOptions bucket = new ZoneBucketOptions();
 
     @Option(names = "--verify", description = "Only check that the file is complete and that the passphrase opens it.")
     private boolean onlyVerifies;
@@ -86,21 +105,57 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (!onlyVerifies) {
+        if (!onlyVerifies && !onlyLists) {
             RootOnly.require(session, command, "only root can write the keys and the API store of a zone.");
         }
+        if (!onlyLists && !ZoneBucketOptions.isUrl(location)) {
+            return restore(BackupSource.of(Path.of(location)));
+        }
+        String url = ZoneBucketOptions.url(session, location);
+        String folder = url.replaceFirst("/[^/]+\\.age$", "");
+        try (BackupBucket backups = new BackupBucket(folder, bucket.access(session, folder, ""))) {
+            if (onlyLists) {
+                print(backups.list());
+                return 0;
+            }
+            return restore(folder.equals(url) ? backups.latest() : backups.source(url.substring(folder.length() + 1)));
+        }
+    }
+
+    private void print(List<StoredBackup> backups) {
+        Table table = new Table("NAME", "ADDRESS", "SIZE", "VERIFIED");
+        backups.forEach(each ->
+                table.row(each.name(), each.address(), Sizes.binary(each.sizeBytes()), each.verified() ? "yes" : "no"));
+        session.console()
+                .result(
+                        output.format().isDocument()
+                                ? Documents.render(output.format(), Map.of("items", backups))
+                                : String.join("\n", table.lines(Integer.MAX_VALUE)));
+    }
+
+    private int restore(BackupSource source) throws IOException {
+        boolean isInBucket = ZoneBucketOptions.isUrl(location);
+        Path file = Path.of(location);
         Console console = session.console();
         String secret = passphrase.known(session.environment());
         ZoneRestore restore = new ZoneRestore(secret, Clock.systemUTC(), line -> console.progress("  … " + line));
-        BackupManifest backup = restore.verify(file);
+        BackupManifest backup = restore.verify(source);
         if (onlyVerifies) {
-            ZoneBackupCommand.Summary summary = ZoneBackupCommand.Summary.of(file, backup);
+            ZoneBackupCommand.Summary summary = isInBucket
+                    ? ZoneBackupCommand.Summary.of(source.location(), backup)
+                    : ZoneBackupCommand.Summary.of(file, backup);
             console.result(output.format().isDocument() ? Documents.render(output.format(), summary) : summary.text());
             return 0;
         }
         if (backup.ofControlMachine()) {
-            restoreControlMachine(secret, backup);
+            restoreControlMachine(source, secret, backup);
             return 0;
+        }
+        if (isInBucket) {
+            throw new StateMeshException(
+                    ZoneBackupErrors.BAD_TARGET,
+                    source.location() + " is the backup of a local zone.",
+                    "download it, and restore the file");
         }
         ZoneFolder folder = ZoneChoice.existing(session);
         ZoneRestore.check(backup, folder, replacesStore);
@@ -126,7 +181,7 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void restoreControlMachine(String secret, BackupManifest backup) throws IOException {
+    private void restoreControlMachine(BackupSource source, String secret, BackupManifest backup) throws IOException {
         ZoneFolder folder = ControlOptions.folder(session, command);
         String loss = "Volumes that were created after " + backup.createdAt()
                 + " have no key in the backup, so their data is lost.";
@@ -137,7 +192,7 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
         ControlRestore restore = new ControlRestore(control.setup(session), replacesStore);
         try (Closeable _ = ControlLock.take(folder)) {
             ControlMachine machine = new ControlBackup(secret, restore.setup().plane())
-                    .unpack(file, folder, unpacked -> restore.run(folder, unpacked));
+                    .unpack(source, folder, unpacked -> restore.run(folder, unpacked));
             List<String> notes = new ArrayList<>(
                     List.of(loss, "Revoke again every node, user and token that you revoked after that time."));
             if (machine.settings().chain().isEmpty()) {

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -25,6 +26,7 @@ import java.util.zip.GZIPInputStream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.BillingConfig;
 import net.statemesh.machine.Json;
+import net.statemesh.s3.S3Failure;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -109,8 +111,9 @@ final class Archive {
      *
      * @throws UncheckedIOException where the receiver throws one
      */
-    BackupManifest read(Path file, Receiver receiver) {
-        try (FileChannel channel = FileChannel.open(file);
+    BackupManifest read(BackupSource source, Receiver receiver) {
+        String file = source.location();
+        try (ReadableByteChannel channel = source.opener().open();
                 InputStream decrypted = decrypting(file, channel);
                 InputStream unpacked = new GZIPInputStream(decrypted, BUFFER_BYTES);
                 TarArchiveInputStream tar = new TarArchiveInputStream(unpacked, "UTF-8")) {
@@ -135,6 +138,8 @@ final class Archive {
                 throw new IOException("it lacks " + String.join(", ", missing));
             }
             return manifest.withLedger(hasLedger);
+        } catch (S3Failure e) {
+            throw BackupBucket.failure(e);
         } catch (NoSuchFileException | AccessDeniedException e) {
             throw unreadable(
                     file + " does not exist or cannot be read.", e.toString(), "check the path and its permissions");
@@ -146,7 +151,11 @@ final class Archive {
         }
     }
 
-    private InputStream decrypting(Path file, FileChannel channel) throws IOException {
+    BackupManifest read(Path file, Receiver receiver) {
+        return read(BackupSource.of(file), receiver);
+    }
+
+    private InputStream decrypting(String file, ReadableByteChannel channel) throws IOException {
         try {
             return Channels.newInputStream(
                     new StandardDecryptingChannelFactory().newDecryptingChannel(channel, List.of(recipient)));
@@ -158,7 +167,7 @@ final class Archive {
         }
     }
 
-    private static BackupManifest manifest(Path file, TarArchiveInputStream tar) throws IOException {
+    private static BackupManifest manifest(String file, TarArchiveInputStream tar) throws IOException {
         TarArchiveEntry first = tar.getNextEntry();
         if (first == null || !first.getName().equals(MANIFEST) || first.getSize() > MAX_MANIFEST_BYTES) {
             throw new IOException("it does not begin with " + MANIFEST);

@@ -8,10 +8,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Consumer;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.billing.BillingConfig;
 import net.statemesh.cluster.etcd.EtcdClient;
 import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.control.ControlMachine;
@@ -27,6 +29,7 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.s3.S3Failure;
 
 /** Writes and unpacks the backup of a control machine. The caller holds the machine's lock. */
 public final class ControlBackup {
@@ -37,6 +40,18 @@ public final class ControlBackup {
     @FunctionalInterface
     public interface Use {
         ControlMachine of(UnpackedBackup backup) throws IOException;
+    }
+
+    /** A verified backup in a bucket. */
+    public record Uploaded(String folder, String name, BackupManifest manifest) {
+        public String url() {
+            return folder + "/" + name;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Packer<T> {
+        T pack(BackupManifest manifest, Path work) throws IOException;
     }
 
     public ControlBackup(String passphrase, ControlPlane plane) {
@@ -50,15 +65,52 @@ public final class ControlBackup {
 
     /** Needs the local etcd member, but no quorum. The file appears only when it is complete, and is read back before this returns. */
     public BackupManifest write(ControlMachine machine, Path file, boolean withImages) throws IOException {
-        machine.requireFinishedOr(ControlRecord.Phase.ESTABLISHED);
         ZoneBackup.checkDestination(machine.folder(), file);
+        return take(
+                machine, file.toString(), withImages, false, (manifest, work) -> pack(machine, manifest, work, file));
+    }
+
+    /**
+     * Streams a backup to a bucket, and reads it back from there.
+     *
+     * @param needsLedger whether a missing or outdated ledger of a billed zone is an error instead of a warning
+     */
+    public Uploaded upload(ControlMachine machine, BackupBucket bucket, boolean withImages, boolean needsLedger)
+            throws IOException {
+        return take(machine, bucket.url(), withImages, needsLedger, (manifest, work) -> {
+            String name = StoredBackup.nameOf(manifest, machine.address());
+            report("uploading " + name);
+            return new Uploaded(
+                    bucket.url(),
+                    name,
+                    bucket.publish(
+                            name,
+                            out -> archive.write(out, manifest, content(machine, manifest, work)),
+                            new ZoneRestore(archive, plane.clock(), this::report)::verify));
+        });
+    }
+
+    private <T> T take(
+            ControlMachine machine, String destination, boolean withImages, boolean needsLedger, Packer<T> packer)
+            throws IOException {
+        machine.requireFinishedOr(ControlRecord.Phase.ESTABLISHED);
+        Consumer<String> ledgerProblem = problem -> {
+            if (needsLedger) {
+                throw new StateMeshException(
+                        ZoneBackupErrors.NOT_WRITTEN, problem + ".", "statemesh host logs postgres");
+            }
+            report("warning: " + problem);
+        };
         Path work = emptyWorkFolder(machine.folder());
         try {
+            new BackupSpace(machine).requireForCopies();
             // The ledger comes first, because it can catch up with a newer chain but not with an older one.
-            LedgerDatabase.onControlMachine(machine.folder()).dump(this::report);
+            LedgerDatabase.onControlMachine(machine.folder()).dump(this::report, ledgerProblem);
             report("taking a snapshot of etcd");
             EtcdClient etcd = machine.etcd().localClient();
-            warnOfMissingLedger(machine, etcd);
+            if (lacksLedger(machine, etcd)) {
+                ledgerProblem.accept("the zone is billed, but this machine has no copy of the ledger");
+            }
             BackupManifest manifest = new BackupManifest(
                     BackupManifest.CONTROL_FORMAT,
                     machine.settings().name(),
@@ -76,11 +128,13 @@ public final class ControlBackup {
             JsonFile.write(
                     work.resolve(ControlRecord.FILE),
                     machine.record().withPeers(new ControlPeers(plane, machine).members()));
-            return pack(machine, manifest, work, file);
+            return packer.pack(manifest, work);
+        } catch (S3Failure e) {
+            throw BackupBucket.failure(e);
         } catch (IOException e) {
             throw new StateMeshException(
                     ZoneBackupErrors.NOT_WRITTEN,
-                    "no backup was written to " + file + ".",
+                    "no backup was written to " + destination + ".",
                     List.of(e.toString()),
                     List.of("check the free space there and in "
                             + machine.folder().root()),
@@ -90,28 +144,36 @@ public final class ControlBackup {
         }
     }
 
-    private void warnOfMissingLedger(ControlMachine machine, EtcdClient etcd) throws IOException {
-        if (!BillingRecord.isIn(machine.folder())
+    private static boolean lacksLedger(ControlMachine machine, EtcdClient etcd) throws IOException {
+        return Files.notExists(BillingRecord.home(machine.folder()).resolve(BillingConfig.DUMP))
                 && etcd.keysBelow("/registry/configmaps/" + PriceList.NAMESPACE + "/")
-                        .contains(BillingNames.CONFIG_MAP)) {
-            report("warning: it will not contain the ledger; take backups on the control machine that runs billing");
-        }
+                        .contains(BillingNames.CONFIG_MAP);
     }
 
     BackupManifest pack(ControlMachine machine, BackupManifest manifest, Path work, Path file) throws IOException {
-        return new ZoneBackup(archive, plane.clock(), this::report).publish(file, manifest, entries -> {
+        return new ZoneBackup(archive, plane.clock(), this::report)
+                .publish(file, manifest, new BackupSpace(machine).guarding(file, content(machine, manifest, work)));
+    }
+
+    private Archive.Content content(ControlMachine machine, BackupManifest manifest, Path work) {
+        return entries -> {
             new BackupContents(new ZoneFolder(work), entries, ControlContents::isAllowed).addTree(work);
             ControlContents.add(machine, plane.components(machine), manifest, entries);
-        });
+        };
     }
 
     /** Unpacks and verifies a backup inside the zone folder, uses it, and deletes what is left of it. */
     public ControlMachine unpack(Path file, ZoneFolder folder, Use use) throws IOException {
+        return unpack(BackupSource.of(file), folder, use);
+    }
+
+    public ControlMachine unpack(BackupSource source, ZoneFolder folder, Use use) throws IOException {
+        String file = source.location();
         Path work = emptyWorkFolder(folder);
         try {
             report("unpacking " + file);
             ByteProgress unpacked = new ByteProgress("unpacked", this::report);
-            BackupManifest manifest = archive.read(file, (name, content) -> {
+            BackupManifest manifest = archive.read(source, (name, content) -> {
                 Path target = work.resolve(name);
                 Files.createDirectories(
                         target.resolveSibling(""), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));

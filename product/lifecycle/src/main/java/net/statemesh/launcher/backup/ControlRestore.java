@@ -16,6 +16,7 @@ import net.statemesh.cluster.checks.ClockCheck;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.launcher.billing.LedgerDatabase;
+import net.statemesh.launcher.control.BackupStatus;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
@@ -91,11 +92,13 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
             setup.check(planned);
         }
         for (ControlMember other : others) {
+            // The other machine may filter its etcd ports.
             if (!other.address().equals(planned.address())
-                    && Listening.at(other.address() + ":" + EtcdServer.PEER_PORT)) {
+                    && (Listening.at(other.address() + ":" + EtcdServer.PEER_PORT)
+                            || Listening.at(other.address() + ":" + ControlMachine.API_PORT))) {
                 throw new StateMeshException(
                         ClusterErrors.MEMBERSHIP_REFUSED,
-                        "etcd still runs on " + other.name() + " at " + other.address()
+                        "the control plane still runs on " + other.name() + " at " + other.address()
                                 + ", so a restore would give the zone two control planes.",
                         "if the zone works, replace this machine with 'statemesh zone join'",
                         "otherwise run 'statemesh host stop' and 'statemesh zone control reset' on all other control machines");
@@ -123,6 +126,8 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         try (KubernetesClient administrator = machine.administrator()) {
             setup.plane().progress().retry(KubernetesServers.API_SERVER, () -> {
                 RestoredObjects.protectVolumes(administrator, now);
+                // The snapshot of a scheduled backup shows that backup as running.
+                BackupStatus.update(administrator, _ -> true, status -> status.resumed(now));
                 for (ControlMember other : machine.record()
                         .withPeers(ControlMembers.read(administrator))
                         .peers()) {

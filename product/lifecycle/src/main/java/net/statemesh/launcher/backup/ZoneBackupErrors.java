@@ -24,5 +24,11 @@ public final class ZoneBackupErrors {
     /** The backup is intact, but its files could not be put in place. */
     public static final ErrorCode NOT_RESTORED = new ErrorCode("SM-ARCHIVE-006", ErrorKind.PLATFORM);
 
+    /** The bucket cannot be reached, refuses a request, or has no such backup. */
+    public static final ErrorCode BUCKET = new ErrorCode("SM-ARCHIVE-007", ErrorKind.USER);
+
+    /** The zone has no backup schedule, or its scheduled backups fail. */
+    public static final ErrorCode SCHEDULE = new ErrorCode("SM-ARCHIVE-008", ErrorKind.USER);
+
     private ZoneBackupErrors() {}
 }

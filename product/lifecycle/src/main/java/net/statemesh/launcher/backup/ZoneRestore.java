@@ -49,9 +49,13 @@ public final class ZoneRestore {
 
     /** Reads the whole backup and writes nothing. */
     public BackupManifest verify(Path file) {
-        progress.accept("verifying " + file);
+        return verify(BackupSource.of(file));
+    }
+
+    public BackupManifest verify(BackupSource source) {
+        progress.accept("verifying " + source.location());
         ByteProgress read = new ByteProgress("verified", progress);
-        return archive.read(file, (_, content) -> read.add(content.transferTo(OutputStream.nullOutputStream())));
+        return archive.read(source, (_, content) -> read.add(content.transferTo(OutputStream.nullOutputStream())));
     }
 
     /** Throws {@link ZoneBackupErrors#BAD_TARGET} unless the backup may be restored into {@code folder}. Changes nothing. */

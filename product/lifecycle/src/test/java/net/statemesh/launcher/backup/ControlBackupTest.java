@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -101,6 +102,23 @@ class ControlBackupTest {
         assertThatThrownBy(() -> restore(other, true, NOW)).hasMessageContaining("the backup's CA");
         assertThatThrownBy(() -> restore(source, true, NOW.minusSeconds(90))).hasMessageContaining("clock");
         assertThat(ControlMachine.read(source.folder())).isEqualTo(source);
+    }
+
+    @Test
+    void backupThatWouldFillTheDiskIsRefused() throws IOException {
+        Path database = Files.createDirectories(source.etcd().data().resolve("member/snap"))
+                .resolve("db");
+        try (RandomAccessFile sparse = new RandomAccessFile(database.toFile(), "rw")) {
+            sparse.setLength(root.toFile().getTotalSpace());
+        }
+
+        assertThatThrownBy(() -> backups.write(source, root.resolve("next.age"), true))
+                .hasMessageContaining("must leave 1024 MiB");
+        assertThatThrownBy(() -> new BackupSpace(source)
+                        .guarding(file, entries -> entries.add("image", database))
+                        .addTo((_, _) -> {}))
+                .hasMessageContaining("must leave 1024 MiB");
+        assertThat(root.resolve("next.age")).doesNotExist();
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.statemesh.acceptance.InternetBucket;
 
-/** The owner keeps data on a replicated volume, and restores a snapshot and an S3 backup of it. */
+/** The owner keeps data on a replicated volume, and restores a snapshot and an S3 backup of it. The administrator schedules zone backups, which hold its key. */
 final class VolumesJourney extends Journey {
     private static final String CHECKSUMS =
             "busybox sha256sum /data/pages /snapshot/pages /backup/pages | busybox cut -c-64";
@@ -21,6 +21,9 @@ final class VolumesJourney extends Journey {
     @Override
     void perform() {
         deployPage("diary", "diary", "--volume=data:/data:320Mi");
+        if (setup.engine() == Engine.KUBERNETES) {
+            zoneBackups("backup $URL --schedule @daily --no-images");
+        }
         String first = rewrite();
         owner().ok("volumes", "snapshot", "diary-data", "first");
         String second = rewrite();
@@ -34,6 +37,30 @@ final class VolumesJourney extends Journey {
 
         checksums = third + first + second;
         assertThat(checksums.lines()).hasSize(3).doesNotHaveDuplicates();
+        if (setup.engine() == Engine.KUBERNETES) {
+            awaitZoneBackup();
+        }
+    }
+
+    private void awaitZoneBackup() {
+        eventually(() -> assertThat(setup.admin()
+                        .kubectl("get", "configmap", "zone-backup", "-n", "statemesh-system", "-o", "jsonpath={.data}")
+                        .succeeded())
+                .contains("lastSuccess"));
+        assertThat(zoneBackups("restore $URL --verify")).containsPattern("Included:.*volume keys \\([1-9].*ledger");
+        zoneBackups("backup --off");
+    }
+
+    private String zoneBackups(String arguments) {
+        return setup.admin()
+                .on(
+                        Setup.CONTROL_MACHINE,
+                        "export AWS_ACCESS_KEY_ID=%1$s AWS_SECRET_ACCESS_KEY=%1$s STATEMESH_ZONE_PASSPHRASE=twelve-characters URL=%2$s; statemesh zone %3$s"
+                                .formatted(
+                                        InternetBucket.KEY,
+                                        setup.outsideBucket().url("/zone-" + customer.name()),
+                                        arguments))
+                .succeeded();
     }
 
     /** Each check also appends an entry, which the next one must find. */

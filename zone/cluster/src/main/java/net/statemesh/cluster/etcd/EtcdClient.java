@@ -27,7 +27,7 @@ public final class EtcdClient {
 
     private final List<String> etcdctl;
 
-    /** @param usedBytes the part of the database file that a defragmentation keeps */
+    /** The size of the database file, and the part of it that a defragmentation keeps. */
     public record Status(long revision, long sizeBytes, long usedBytes) {}
 
     EtcdClient(Path binaries, Path pki, String address) {
