@@ -36,6 +36,7 @@ import net.statemesh.launcher.command.NodePreflightCommand;
 import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.StatusCommand;
+import net.statemesh.launcher.command.SupportBundleCommand;
 import net.statemesh.launcher.command.TrustCommand;
 import net.statemesh.launcher.command.UpCommand;
 import net.statemesh.launcher.command.ZoneAlertsCommands;
@@ -118,7 +119,8 @@ public final class Main {
         List<CommandEntry> commands = new ArrayList<>(List.of(
                 CommandEntry.leaf("up", "Start a local zone, or repair a running one.", UpCommand::new),
                 CommandEntry.leaf("down", "Stop a local zone. Its data is kept.", DownCommand::new),
-                CommandEntry.leaf("status", "Show the components and nodes of a local zone.", StatusCommand::new),
+                CommandEntry.leaf("status", "Check whether the zone or this machine works.", StatusCommand::new),
+                CommandEntry.leaf("support-bundle", "Archive logs and state for support.", SupportBundleCommand::new),
                 CommandEntry.leaf("trust", "Add the zone's CA to the trust stores of this machine.", TrustCommand::new),
                 CommandEntry.leaf(
                         "doctor", "Check this machine and its zone, and suggest repairs.", DoctorCommand::new),
