@@ -60,9 +60,10 @@ final class MaintenanceProgram implements Program {
                 .sharing(SharedProcess.MACHINE));
     }
 
-    private static void run(RoleOptions options) throws InterruptedException {
+    private static void run(RoleOptions options) throws IOException, InterruptedException {
         ZoneFolder folder = new ZoneFolder(options.file("--data"));
         try (RoleLife life = new RoleLife();
+                Parts _ = HealthAssembly.onControlMachine(folder);
                 Daemon _ = Daemon.start(
                         "certificate-renewal",
                         Set.of(IOException.class, StateMeshException.class),
