@@ -34,6 +34,14 @@ final class MachinesJourney extends Journey implements Journey.WithFinish {
                         .out())
                 .as("the limit that protects the operator's machine from a fork bomb")
                 .isEqualTo("4096\n");
+        String limits = exec(owner(), "guest", "ulimit -Sn; ulimit -Hn").succeeded();
+        List<Long> openFiles = limits.lines().map(Long::valueOf).toList();
+        assertThat(openFiles.getFirst()).isGreaterThanOrEqualTo(Math.min(65_536, openFiles.getLast() - 1));
+        String message = "jsonpath={.status.conditions[?(@.type=='RuntimeVulnerable')].message}";
+        eventually(() -> {
+            Shell.Result runtime = setup.admin().kubectl("get", "node", "node-1", "-o", message);
+            assertThat(runtime.succeeded()).containsPattern("(runc|containerd) \\d+\\.\\d+");
+        });
         assertThat(owner().statemesh("zone", "invite", "-", "--name", "mine").exitCode())
                 .isEqualTo(4);
         assertThat(owner().statemesh("node", "revoke", "node-1", "--yes").exitCode())
