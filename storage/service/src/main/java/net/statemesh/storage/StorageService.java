@@ -58,6 +58,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     private static final long QUIET_MILLIS = 30_000;
 
     private final StorageConfig config;
+    private final boolean sharesKernel;
     private final Parts parts = new Parts();
     private final Semaphore outdated = new Semaphore(0);
     private final CatalogClient catalog;
@@ -84,6 +85,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
     public StorageService(StorageConfig config, Supplier<Directory> directory, NodeMachine machine) throws IOException {
         this.directory = directory;
         this.config = config;
+        sharesKernel = machine.sharesKernel();
         try {
             lockFolder();
             known = new KnownVolumes(config.folder());
@@ -174,7 +176,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         catalog.follow(directory.get());
         NodeReport report = new NodeReport(
                 config.address(),
-                copies.measureFreeBytes(),
+                copies.measurePlaceableBytes(sharesKernel),
                 copies.syncMicros(),
                 copies.usedBytes(),
                 copies.failing(),

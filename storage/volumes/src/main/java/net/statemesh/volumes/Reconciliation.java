@@ -227,6 +227,7 @@ final class Reconciliation {
             // The choice of backup is stored before any of it is fetched.
             write(VolumeStatus.pending(name, "", restoration.source(), "").withTransfers(null, restoration.status()));
         }
+        requireQuota(sizeBytes, "");
         String check = new VolumeKey(means.sources.keyOrNew(id)).check();
         Command.Create create =
                 new Command.Create(id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null);
@@ -235,6 +236,13 @@ final class Reconciliation {
         }
         means.storage.catalog().decide(create);
         return true;
+    }
+
+    private void requireQuota(long sizeBytes, String prefix) throws IOException {
+        Optional<String> refusal = new SnapshotQuota(means.objects, project).refusal(id, sizeBytes);
+        if (refusal.isPresent()) {
+            throw new IOException(prefix + refusal.get());
+        }
     }
 
     private ClaimTerms termsOf(PersistentVolumeClaim wanted) throws IOException {
@@ -265,6 +273,7 @@ final class Reconciliation {
             // size.
             means.storage.catalog().decide(new Command.Remove(id));
         } else if (sizeBytes > state.sizeBytes()) {
+            requireQuota(sizeBytes, VolumeStatus.cannotGrowTo(sizeBytes));
             List<String> refusals = placement.refusalsToGrow(state, sizeBytes);
             if (!refusals.isEmpty()) {
                 throw new IOException(VolumeStatus.cannotGrowTo(sizeBytes) + String.join("; ", refusals)

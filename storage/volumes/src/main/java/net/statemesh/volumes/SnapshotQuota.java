@@ -1,37 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.volumes;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.block.store.Geometry;
 
 /**
- * Counts a project's snapshots against its storage quota. The API server counts only claims, so a second ResourceQuota
- * allows claims only what the snapshots have left.
+ * Counts what the API server omits from a project's storage quota, which covers only claims. A second ResourceQuota
+ * allows claims only what snapshots have left. It omits deleted volumes, because it would refuse the claim that restores one.
  */
 record SnapshotQuota(ZoneObjects objects, String project) {
     private static final String STORAGE = "requests.storage";
 
     /** Explains why the project cannot take another snapshot. Empty if it can. */
     Optional<String> refusal() {
+        return refusal("", 0);
+    }
+
+    /** Explains why this volume cannot be created with this size, or grow to it. Empty if it can. */
+    Optional<String> refusal(String id, long sizeBytes) {
         return limitBytes(SystemNames.PROJECT_POLICIES).flatMap(limit -> {
-            long claimed = objects.quota(project, SystemNames.PROJECT_POLICIES)
-                    .map(ResourceQuota::getStatus)
-                    .map(status -> Quantities.bytes(status.getUsed().get(STORAGE)))
-                    .orElse(0L);
+            List<Volume> volumes = objects.volumes(project);
+            Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.allClaims(project), volumes);
+            long claimed = 0;
+            long deleted = 0;
+            for (Volume volume : volumes) {
+                String name = volume.getMetadata().getName();
+                VolumeStatus status =
+                        Objects.requireNonNullElse(volume.getStatus(), VolumeStatus.pending(name, "", "", ""));
+                PersistentVolumeClaim claim = claims.remove(project + "/" + name);
+                if (claim != null) {
+                    claimed += countedBytes(claim, name.equals(id) ? sizeBytes : status.sizeBytes());
+                } else if (!status.copies().isEmpty()) {
+                    deleted += status.sizeBytes() + (status.deletedAt().isEmpty() ? 0 : status.snapshotBytes());
+                }
+            }
+            for (Map.Entry<String, PersistentVolumeClaim> other : claims.entrySet()) {
+                claimed += countedBytes(other.getValue(), other.getKey().equals(project + "/" + id) ? sizeBytes : 0);
+            }
             long snapshots = snapshotBytes();
-            return claimed + snapshots <= limit
+            return claimed + snapshots + deleted <= limit
                     ? Optional.empty()
                     : Optional.of(
-                            "volumes use %s and snapshots %s, but the project's storage quota is %s. Delete a snapshot, or ask the administrator for a larger quota"
-                                    .formatted(text(claimed), text(snapshots), text(limit)));
+                            "volumes need %s, snapshots %s and deleted volumes %s, but the project's storage quota is %s. Delete a snapshot, run statemesh volumes delete NAME --purge, or ask the administrator for a larger quota"
+                                    .formatted(text(claimed), text(snapshots), text(deleted), text(limit)));
         });
+    }
+
+    /** A volume exceeds its claim if its source or the minimum size is larger. Rounding to whole extents is free. */
+    private static long countedBytes(PersistentVolumeClaim claim, long sizeBytes) {
+        long requested =
+                Quantities.bytes(claim.getSpec().getResources().getRequests().get("storage"));
+        return sizeBytes - requested < Geometry.STANDARD.extentBytes() ? requested : sizeBytes;
     }
 
     /** Whether the second ResourceQuota has to be created, changed or deleted. */
@@ -73,7 +103,7 @@ record SnapshotQuota(ZoneObjects objects, String project) {
                 .map(Quantities::bytes);
     }
 
-    /** The snapshots of deleted volumes do not count, just as their claims no longer do. */
+    /** The snapshots of a deleted volume count as part of that volume. */
     private long snapshotBytes() {
         return objects.volumes(project).stream()
                 .map(Volume::getStatus)

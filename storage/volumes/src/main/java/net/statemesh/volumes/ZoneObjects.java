@@ -110,6 +110,10 @@ final class ZoneObjects implements AutoCloseable {
                 .toList();
     }
 
+    List<PersistentVolumeClaim> allClaims(String project) {
+        return claims.getIndexer().byIndex(Cache.NAMESPACE_INDEX, project);
+    }
+
     /** Returns the claims that get a file system instead of a volume. */
     List<PersistentVolumeClaim> fileSystemClaims() {
         return claims.getStore().list().stream()

@@ -25,6 +25,7 @@ import net.statemesh.block.copy.Request;
 import net.statemesh.block.store.Disk;
 import net.statemesh.block.store.Geometry;
 import net.statemesh.machine.AtomicFile;
+import net.statemesh.machine.DiskReserve;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.storage.wire.Credentials;
 import org.slf4j.Logger;
@@ -87,6 +88,12 @@ public final class Copies implements AutoCloseable {
     public long measureFreeBytes() throws IOException {
         freeBytes = Math.max(0, store.getUsableSpace() - reservedBytes);
         return freeBytes;
+    }
+
+    /** Measures the free space that placement may promise. It ends where the kubelet begins to evict pods. */
+    public long measurePlaceableBytes(boolean sharesKernel) throws IOException {
+        long marginBytes = Math.max(0, DiskReserve.ofNode(store.getTotalSpace(), sharesKernel) - reservedBytes);
+        return Math.max(0, measureFreeBytes() - marginBytes);
     }
 
     public Map<String, Long> usedBytes() {

@@ -76,6 +76,10 @@ public final class NodeMachine {
                 true);
     }
 
+    public boolean sharesKernel() {
+        return !hasOwnKernel;
+    }
+
     boolean hasUblk() {
         return hasOwnKernel && UblkControl.isThere();
     }
