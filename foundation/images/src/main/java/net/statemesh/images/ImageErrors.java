@@ -23,5 +23,8 @@ public final class ImageErrors {
     /** The registry denied access. */
     public static final ErrorCode REGISTRY_DENIED = new ErrorCode("SM-IMAGE-012", ErrorKind.NOT_AUTHORISED);
 
+    /** The project's quota or the control machine's disk has no space for the image. */
+    public static final ErrorCode NO_SPACE = new ErrorCode("SM-IMAGE-013", ErrorKind.USER);
+
     private ImageErrors() {}
 }

@@ -84,6 +84,15 @@ final class RegistryExchange {
         if (answer.statusCode() == status) {
             return;
         }
+        JsonNode error = Json.treeOrMissing(answer.body()).at("/errors/0");
+        if (error.path("detail").asText().equals(ImageErrors.NO_SPACE.toString())) {
+            throw new StateMeshException(
+                    ImageErrors.NO_SPACE,
+                    error.path("message").asText(),
+                    "statemesh projects usage",
+                    "statemesh projects prune-images",
+                    "ask the zone administrator for more space");
+        }
         boolean denied = answer.statusCode() == 401 || answer.statusCode() == 403;
         List<String> evidence = new ArrayList<>();
         evidence.add(answer.request().method() + " " + answer.request().uri().getPath());

@@ -33,6 +33,7 @@ final class RegistryHttp implements AutoCloseable {
     private static final int MAX_REDIRECTS = 5;
     private static final int MAX_ANSWER_BYTES = 4 << 20;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final Set<Integer> ABORTED = Set.of(400, 404, 416, 500);
 
     private final URI root;
     private final BoundedHttpClient registry;
@@ -99,15 +100,26 @@ final class RegistryHttp implements AutoCloseable {
                 .isPresent();
         if (isStream && known != null) {
             // A streamed body cannot be sent twice, so its token must not be about to expire.
-            renewToken(known);
+            Optional<HttpResponse<byte[]>> refusal = renewToken(known).filter(RegistryHttp::isDenial);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
         }
         HttpResponse<byte[]> response = follow(request, body);
+        if (known != null && request.bodyPublisher().isPresent() && ABORTED.contains(response.statusCode())) {
+            // Only the token service knows whether the zone has aborted the upload for lack of space.
+            return renewToken(known).filter(RegistryHttp::isDenial).orElse(response);
+        }
         Optional<BearerChallenge> asked = acceptedChallenge(response);
         if (asked.isEmpty() || isStream) {
             return response;
         }
         Optional<HttpResponse<byte[]>> refusal = renewToken(asked.get());
         return refusal.isPresent() ? refusal.get() : follow(request, body);
+    }
+
+    private static boolean isDenial(HttpResponse<?> response) {
+        return response.statusCode() == 403;
     }
 
     /** The challenge of a registry that delegates authentication to the zone's token service. */

@@ -29,6 +29,9 @@ public final class RegistryStorage {
     /** How long {@link #clear} waits. It exceeds the registry's delay between finding a blob and linking it. */
     public static final long SETTLE_MILLIS = 1_000;
 
+    /** The folder and the file of a link or an upload. Without it, a project could store any number of empty ones. */
+    static final long ENTRY_BYTES = 8 << 10;
+
     private static final String HASHES = "sha256";
 
     private final Path blobs;
@@ -87,12 +90,45 @@ public final class RegistryStorage {
      * does not inherit its images. The next {@link #clear} deletes their blobs.
      */
     public void removeProject(String project) throws IOException {
-        for (StoredRepository repository : repositories()) {
-            if (repository.name().startsWith(project + "/")
-                    && !PauseImage.REFERENCE.startsWith(repository.name() + ":")) {
-                repository.remove();
-            }
+        for (StoredRepository repository : repositories(project)) {
+            repository.remove();
         }
+    }
+
+    /** Unlinks a project's unneeded images from before that time. The next {@link #clear} deletes their blobs. */
+    public void prune(String project, Names needed, Instant before) throws IOException {
+        for (StoredRepository repository : repositories(project)) {
+            repository.prune(needed, before);
+        }
+    }
+
+    /** Returns the size of a project's images. A layer that several of them share counts once. */
+    public long storedBytes(String project) throws IOException {
+        Set<String> hashes = new HashSet<>();
+        long bytes = 0;
+        for (StoredRepository repository : repositories(project)) {
+            Set<String> linked = repository.linked();
+            hashes.addAll(linked);
+            bytes += ENTRY_BYTES * (linked.size() + repository.tagCount());
+        }
+        for (String hash : hashes) {
+            bytes += blobs.resolve(hash.substring(0, 2), hash, "data").toFile().length();
+        }
+        return bytes;
+    }
+
+    /** Returns the first components of all repository names. */
+    public List<String> projects() throws IOException {
+        return FileTree.entries(repositories).stream()
+                .map(folder -> String.valueOf(folder.getFileName()))
+                .toList();
+    }
+
+    List<StoredRepository> repositories(String project) throws IOException {
+        List<StoredRepository> found = new ArrayList<>();
+        collect(repositories.resolve(project), found);
+        found.removeIf(each -> each.name().equals(project) || PauseImage.REFERENCE.startsWith(each.name() + ":"));
+        return found;
     }
 
     /** Restores the blobs that were linked after they were moved aside, and deletes the rest. */
@@ -131,7 +167,9 @@ public final class RegistryStorage {
      */
     private void collect(Path folder, List<StoredRepository> found) throws IOException {
         List<Path> entries = FileTree.entries(folder);
-        if (entries.stream().anyMatch(entry -> entry.endsWith("_manifests") || entry.endsWith("_layers"))) {
+        if (entries.stream()
+                .anyMatch(entry ->
+                        entry.endsWith("_manifests") || entry.endsWith("_layers") || entry.endsWith("_uploads"))) {
             found.add(
                     new StoredRepository(folder, repositories.relativize(folder).toString(), this::manifest));
         }

@@ -20,6 +20,7 @@ final class StoredRepository {
     /** Earlier releases tagged images with this many characters of their digest. */
     private static final int SHORT_HASH_CHARS = 12;
 
+    private final Path folder;
     private final String name;
     private final Path revisions;
     private final Path tags;
@@ -31,6 +32,7 @@ final class StoredRepository {
     }
 
     StoredRepository(Path folder, String name, Manifests manifests) {
+        this.folder = folder;
         this.name = name;
         this.revisions = folder.resolve("_manifests/revisions/sha256");
         this.tags = folder.resolve("_manifests/tags");
@@ -40,6 +42,19 @@ final class StoredRepository {
 
     String name() {
         return name;
+    }
+
+    Path uploads() {
+        return folder.resolve("_uploads");
+    }
+
+    int tagCount() throws IOException {
+        return FileTree.entries(tags).size();
+    }
+
+    /** Unlinks the unneeded images and layers from before that time, whatever their tags. */
+    void prune(RegistryStorage.Names needed, Instant before) throws IOException {
+        clear(needed, _ -> false, before, before, false);
     }
 
     /** Unlinks every image. Repositories below this one stay. */
@@ -65,6 +80,16 @@ final class StoredRepository {
      */
     void clear(RegistryStorage.Names needed, RegistryStorage.Names released, Instant releasedAt, Instant unnamedSince)
             throws IOException {
+        clear(needed, released, releasedAt, unnamedSince, true);
+    }
+
+    private void clear(
+            RegistryStorage.Names needed,
+            RegistryStorage.Names released,
+            Instant releasedAt,
+            Instant unnamedSince,
+            boolean keepsTags)
+            throws IOException {
         Map<String, String> tagged = tagged();
         Set<String> kept = new HashSet<>();
         for (Path revision : FileTree.entries(revisions)) {
@@ -72,7 +97,7 @@ final class StoredRepository {
             Instant pushed = date(revision);
             boolean isFree = (released.contains(name + "@sha256:" + hash) && pushed.isBefore(releasedAt))
                     || pushed.isBefore(unnamedSince);
-            if (!isFree || isNeeded(hash, tagged, needed)) {
+            if (!isFree || isNeeded(hash, tagged, needed, keepsTags)) {
                 keep(hash, kept);
             }
         }
@@ -97,12 +122,13 @@ final class StoredRepository {
         }
     }
 
-    private boolean isNeeded(String hash, Map<String, String> tagged, RegistryStorage.Names needed) {
+    private boolean isNeeded(String hash, Map<String, String> tagged, RegistryStorage.Names needed, boolean keepsTags) {
         return needed.contains(name + "@sha256:" + hash)
                 || tagged.entrySet().stream()
                         .filter(tag -> tag.getValue().equals(hash))
                         .map(Map.Entry::getKey)
-                        .anyMatch(tag -> isGivenByAPerson(tag, hash) || needed.contains(name + ":" + tag));
+                        .anyMatch(
+                                tag -> (keepsTags && isGivenByAPerson(tag, hash)) || needed.contains(name + ":" + tag));
     }
 
     private static boolean isGivenByAPerson(String tag, String hash) {

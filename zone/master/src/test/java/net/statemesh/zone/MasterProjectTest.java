@@ -31,6 +31,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.billing.Pause;
 import net.statemesh.api.project.Profile;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
 import org.junit.jupiter.api.Test;
@@ -387,5 +388,37 @@ class MasterProjectTest extends MasterFixture {
                 .isEqualTo(first.getMetadata().getResourceVersion());
         await().until(() -> reasons().contains(Reason.REPLICA_NOT_CREATED));
         assertThat(reasons()).filteredOn(Reason.REPLICA_NOT_CREATED::equals).hasSize(1);
+    }
+
+    @Test
+    void newProjectGetsTheDefaultQuotaOnlyOnce() {
+        String name = project + "-new";
+        zone.addProject(
+                name,
+                new ProjectSpec(
+                        null,
+                        Profile.CLOUD,
+                        new ProjectQuota(null, null, 7, null, null, new Quantity("1Gi")),
+                        Priority.NORMAL,
+                        null));
+        var stored = zone.admin().resources(Project.class).withName(name);
+        assertThat(stored.get().getSpec().quota())
+                .isEqualTo(new ProjectQuota(
+                        null,
+                        null,
+                        7,
+                        null,
+                        null,
+                        new Quantity("1Gi"),
+                        new Quantity("20Gi"),
+                        new Quantity("10Gi"),
+                        new Quantity("256Mi")));
+
+        stored.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"finalizers\":null},\"spec\":{\"quota\":null}}");
+
+        await().until(() -> !stored.get().getFinalizers().isEmpty());
+        assertThat(stored.get().getSpec().quota()).isNull();
     }
 }

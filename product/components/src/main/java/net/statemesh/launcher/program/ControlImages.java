@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.SystemNames;
 import net.statemesh.daemon.Daemon;
@@ -31,6 +32,7 @@ import net.statemesh.launcher.registry.ImageReplication;
 import net.statemesh.launcher.registry.RegistryClearing;
 import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.registry.ReplicaServer;
+import net.statemesh.machine.DiskReserve;
 import net.statemesh.machine.Parts;
 
 /** The registry's token service, garbage collection and replication, which run in the master's process on each control machine. */
@@ -48,7 +50,9 @@ final class ControlImages {
         SharedIndexInformer<Namespace> namespaces = parts.keep(
                         client.namespaces().runnableInformer(0).exceptionHandler((_, _) -> true))
                 .run();
-        ImageReplication images = new ImageReplication(folder.registryImages(), MutualTls.of(folder, master.name()));
+        LongSupplier spareBytes = RegistryTokens.spareBytes(folder, DiskReserve::ofControlMachine);
+        ImageReplication images =
+                new ImageReplication(folder.registryImages(), MutualTls.of(folder, master.name()), spareBytes);
         // No token is issued while this machine may still have the images of a deleted project.
         images.follow(uids(namespaces));
         parts.keep(new RegistryTokens(
@@ -56,7 +60,8 @@ final class ControlImages {
                         RegistryProgram.NAME,
                         new InetSocketAddress(RegistryTokens.PORT),
                         ControlMachine.LOCAL_API,
-                        registry))
+                        registry,
+                        spareBytes))
                 .serving(services);
         parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
         parts.keep(new ReplicaServer(

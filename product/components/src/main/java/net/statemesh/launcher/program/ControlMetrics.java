@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cluster.etcd.EtcdServer;
+import net.statemesh.cluster.etcd.NamespaceSizes;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.PemFiles;
@@ -30,12 +32,13 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.service.NetworkService;
 import net.statemesh.zone.Master;
+import net.statemesh.zone.usage.MeasuredQuotas;
 import net.statemesh.zone.usage.MetricsRegistration;
 import net.statemesh.zone.usage.MetricsServer;
 import net.statemesh.zone.usage.NodeReader;
 import net.statemesh.zone.usage.ResourceMetrics;
 
-/** The resource metrics API in the master's process on a control machine. The leading master receives the requests. */
+/** The resource metrics API and the measured quotas in the master's process on a control machine. The leading master receives the requests. */
 final class ControlMetrics {
     static final int PORT = 10_276;
     static final ZoneIdentity IDENTITY = new ZoneIdentity(
@@ -69,14 +72,29 @@ final class ControlMetrics {
                 Clock.systemUTC(),
                 master::cachedPods);
         parts.keep(new MetricsServer(
-                new InetSocketAddress(machine.meshAddress(), PORT), forApiServers(machine.folder()), metrics));
+                new InetSocketAddress(machine.meshAddress(), PORT),
+                tls(machine.folder(), KubernetesServers.PROXY_AUTHORITY, IDENTITY.name()),
+                metrics));
         parts.keep(Daemon.start("resource-metrics", Set.of(KubernetesClientException.class), () -> {
             if (master.leads()) {
                 MetricsRegistration.publish(client, machine.meshAddress(), PORT);
             }
             return PUBLISH_INTERVAL;
         }));
+        enforceQuotas(parts, machine.folder(), tls, client, master);
         return metrics;
+    }
+
+    private static void enforceQuotas(
+            Parts parts, ZoneFolder folder, SSLContext kubelets, KubernetesClient client, Master master)
+            throws IOException {
+        NamespaceSizes etcd = parts.keep(new NamespaceSizes(
+                URI.create(EtcdServer.clientUrl("127.0.0.1")),
+                () -> tls(folder, EtcdServer.AUTHORITY, EtcdServer.CLIENT_IDENTITY)));
+        NodeReader summaries =
+                parts.keep(new NodeReader(kubelets, node -> URI.create("https://" + node + ":10250/stats/summary")));
+        parts.keep(new MeasuredQuotas(
+                client, MasterAssembly.USER, master::leads, master::cachedPods, summaries, etcd::measure));
     }
 
     /** Without a request to the API server, which would time out in a large zone. */
@@ -86,14 +104,14 @@ final class ControlMetrics {
                 .toList();
     }
 
-    private static SSLContext forApiServers(ZoneFolder folder) throws IOException {
+    private static SSLContext tls(ZoneFolder folder, String authority, String identity) throws IOException {
         try {
             return ClientTls.context(
-                    Files.readString(folder.certificate(KubernetesServers.PROXY_AUTHORITY)),
-                    Files.readString(folder.certificate(IDENTITY.name())),
-                    Files.readString(folder.key(IDENTITY.name())));
+                    Files.readString(folder.certificate(authority)),
+                    Files.readString(folder.certificate(identity)),
+                    Files.readString(folder.key(identity)));
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate of " + IDENTITY.name() + " cannot be used", e);
+            throw new IOException("the certificate of " + identity + " cannot be used", e);
         }
     }
 }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,10 +25,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientTls;
+import net.statemesh.cluster.Sha256;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.images.Digest;
@@ -33,6 +38,7 @@ import net.statemesh.images.ImageBuilder;
 import net.statemesh.images.ImageErrors;
 import net.statemesh.images.OciImage;
 import net.statemesh.images.Registry;
+import net.statemesh.images.RegistryReplica;
 import net.statemesh.images.RegistryStorage;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.folder.JsonFile;
@@ -42,9 +48,11 @@ import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.pki.MutualTls;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.registry.RegistryClearing;
 import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.supervisor.Listening;
+import net.statemesh.machine.FileTree;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Parts;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -62,6 +70,8 @@ class RegistryTokensTest {
 
     private static final Parts PARTS = new Parts();
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final AtomicLong SPARE_BYTES = new AtomicLong(Long.MAX_VALUE);
+    private static KubernetesClient master;
     private static ZoneFolder folder;
     private static String address;
     private static String realm;
@@ -92,13 +102,15 @@ class RegistryTokensTest {
                 + PARTS.keep(EmbeddedApi.start(file, folder.pki())).port();
         EmbeddedApi.install(url, folder.pki(), file, Programs.manifests(site));
         administrator = PARTS.keep(RoleClient.of(url, folder.pki(), "admin"));
+        master = PARTS.keep(RoleClient.of(url, folder.pki(), "master"));
         realm = "127.0.0.1:"
                 + PARTS.keep(new RegistryTokens(
                                 folder,
                                 "api-server",
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                                 url,
-                                address))
+                                address,
+                                SPARE_BYTES::get))
                         .port();
 
         Path config =
@@ -250,6 +262,141 @@ class RegistryTokensTest {
             assertThat(client.manifest("short/web:kept")).isEmpty();
             assertThat(admin.manifest("shorter/web:kept")).isPresent();
         }
+    }
+
+    @Test
+    void fullProjectPushesAgainAfterPruning() throws Exception {
+        String owner = ownerOf("films");
+        try (Registry client = Registry.secure(address, anonymous, owner);
+                RegistryClearing _ = RegistryClearing.start(master, address, folder.registryImages())) {
+            client.send(random(2), "films/web:unused", (_, _) -> {});
+            client.send(image(), "films/web:used", (_, _) -> {});
+            administrator.resource("""
+                    apiVersion: apps/v1
+                    kind: Deployment
+                    metadata: {name: stopped, namespace: films}
+                    spec:
+                      replicas: 0
+                      selector: {matchLabels: {a: b}}
+                      template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: "%s/films/web:used"}]}}
+                    """.formatted(address)).create();
+            limit("films", "1Mi");
+            assertNoSpace(() -> client.token("films/web", true), "image quota of 1Mi: its images use 3Mi");
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.isRegularFile(uploads("films")));
+            assertNoSpace(
+                    () -> {
+                        try (OciImage more = random(1).build()) {
+                            client.push(more, "films/web:with-an-earlier-token");
+                        }
+                    },
+                    "image quota");
+            assertThat(client.manifest("films/web:unused")).isPresent();
+            assertThat(usage("films", bob).statusCode()).isEqualTo(403);
+
+            String request = administrator
+                    .resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace("films")
+                            .withName(ImageRepository.PRUNE_REQUEST)
+                            .endMetadata()
+                            .build())
+                    .create()
+                    .getMetadata()
+                    .getUid();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> usage("films", owner).body().contains(request));
+
+            assertThat(client.tags("films/web")).containsExactly("used");
+            client.send(image(), "films/next:1", (_, _) -> {});
+        }
+    }
+
+    @Test
+    void endlessUploadIsDiscardedWhileItRunsAndCannotBeCommitted() throws Exception {
+        String owner = ownerOf("endless");
+        limit("endless", "1Mi");
+        String bearer = "Bearer " + token(anonymous, "x:" + owner, "repository:endless/web:pull,push");
+        URI location = URI.create(send(
+                        anonymous,
+                        HttpRequest.newBuilder(URI.create("https://" + address + "/v2/endless/web/blobs/uploads/"))
+                                .header("Authorization", bearer)
+                                .POST(HttpRequest.BodyPublishers.noBody()))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow());
+        byte[] half = new byte[2 << 20];
+        String hash = Sha256.of("\0".repeat(2 * half.length));
+        try (Socket socket = anonymous.getSocketFactory().createSocket(location.getHost(), location.getPort())) {
+            OutputStream out = socket.getOutputStream();
+            out.write("PUT %s&digest=sha256:%s HTTP/1.0\r\nAuthorization: %s\r\nContent-Length: %d\r\n\r\n"
+                    .formatted(location, hash, bearer, 2 * half.length)
+                    .getBytes(StandardCharsets.US_ASCII));
+            out.write(half);
+            awaitDiscarded();
+            assertThat(ask(anonymous, "x:" + owner, "repository:endless/web:push")
+                            .body())
+                    .contains("its uploads need at least");
+            out.write(half);
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .containsPattern("^HTTP/1.0 (400|404|500)");
+        }
+        awaitDiscarded();
+        assertThat(new RegistryReplica(folder.registryImages()).blob(new Digest("sha256:" + hash)))
+                .doesNotExist();
+    }
+
+    @Test
+    void reserveRefusesProjectsButNeitherPullsNorTheZonesImages() {
+        SPARE_BYTES.set(0);
+        try (Registry client = Registry.secure(address, anonymous, alice);
+                Registry admin = Registry.secure(address, MutualTls.administrator(folder))) {
+            assertNoSpace(() -> client.send(random(1), "shop/large:1", (_, _) -> {}), "reserved for the zone");
+            assertThat(client.manifest("shop/web:latest")).isPresent();
+            admin.send(random(1), "service:1", (_, _) -> {});
+        } finally {
+            SPARE_BYTES.set(Long.MAX_VALUE);
+        }
+    }
+
+    private static void awaitDiscarded() {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                FileTree.entries(folder.registryImages().resolve("aborted")))
+                        .isNotEmpty()
+                        .allSatisfy(file -> assertThat(file).isEmptyFile()));
+    }
+
+    private static Path uploads(String project) {
+        return folder.registryImages().resolve("docker/registry/v2/repositories", project, "web/_uploads");
+    }
+
+    private static HttpResponse<String> usage(String project, String token) throws Exception {
+        return send(
+                anonymous,
+                HttpRequest.newBuilder(URI.create("https://" + realm + "/image-usage/" + project))
+                        .header("Authorization", "Bearer " + token));
+    }
+
+    private static void limit(String project, String size) {
+        administrator
+                .resource(
+                        "apiVersion: statemesh.net/v1alpha1\nkind: Project\nmetadata: {name: %s}\nspec: {quota: {images: %s}}"
+                                .formatted(project, size))
+                .create();
+    }
+
+    private static ImageBuilder random(int mebibytes) {
+        byte[] content = new byte[mebibytes << 20];
+        new SecureRandom().nextBytes(content);
+        return new ImageBuilder().file("film", content, 0644);
+    }
+
+    private static void assertNoSpace(ThrowingCallable push, String reason) {
+        assertThatThrownBy(push)
+                .hasMessageContaining(reason)
+                .isInstanceOfSatisfying(
+                        StateMeshException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(ImageErrors.NO_SPACE));
     }
 
     private static ImageBuilder image() {

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import net.statemesh.images.Digest;
@@ -36,6 +38,7 @@ public final class ImageReplication {
     private final Path root;
     private final RegistryReplica replica;
     private final SSLSocketFactory sockets;
+    private final LongSupplier spareBytes;
 
     /** A link is copied once. Otherwise machines would keep returning to each other what one of them has just collected. */
     private final Map<String, Set<RegistryReplica.Link>> copied = new HashMap<>();
@@ -44,6 +47,12 @@ public final class ImageReplication {
 
     /** @param root the registry's root directory */
     public ImageReplication(Path root, SSLContext tls) throws IOException {
+        this(root, tls, () -> Long.MAX_VALUE);
+    }
+
+    /** @param spareBytes the free disk space that the images of projects may take */
+    public ImageReplication(Path root, SSLContext tls, LongSupplier spareBytes) throws IOException {
+        this.spareBytes = spareBytes;
         this.root = Files.createDirectories(root);
         replica = new RegistryReplica(root);
         sockets = tls.getSocketFactory();
@@ -69,19 +78,26 @@ public final class ImageReplication {
     /** Copies what is new at the {@link ReplicaServer} with this host and port. One thread calls this and {@link #follow}. */
     public void pull(String peer) throws IOException {
         ReplicaServer.Index index;
-        try (InputStream body = get(peer, ReplicaServer.INDEX)) {
+        try (InputStream body = get(peer, ReplicaServer.INDEX).body(Long.MAX_VALUE)) {
             index = Json.standard().readValue(body, ReplicaServer.Index.class);
         }
         Set<RegistryReplica.Link> done = copied.computeIfAbsent(peer, _ -> new HashSet<>());
         done.retainAll(new HashSet<>(index.links()));
         List<IOException> failures = new ArrayList<>();
+        Set<String> paused = new TreeSet<>();
         for (RegistryReplica.Link link : index.links()) {
             boolean sameProject = Objects.equals(
                     projects.get(link.project()), index.projects().get(link.project()));
-            if (sameProject && !done.contains(link) && failures.size() < MAX_FAILURES) {
+            if (sameProject
+                    && !done.contains(link)
+                    && !paused.contains(link.project())
+                    && failures.size() < MAX_FAILURES) {
                 try {
-                    replica.add(link, digest -> get(peer, ReplicaServer.BLOBS + digest));
+                    replica.add(link, _ -> download(peer, link));
                     done.add(link);
+                } catch (NoSpace _) {
+                    // The project's later links wait too, so that no manifest arrives without its layers.
+                    paused.add(link.project());
                 } catch (IOException e) {
                     failures.add(e);
                 }
@@ -89,6 +105,10 @@ public final class ImageReplication {
         }
         if (!failures.isEmpty()) {
             throw failures.getFirst();
+        }
+        if (!paused.isEmpty()) {
+            throw new IOException(
+                    "replication is paused for the projects " + paused + ", because the rest of the disk is reserved");
         }
     }
 
@@ -104,10 +124,23 @@ public final class ImageReplication {
         return root.resolve("projects.json");
     }
 
-    /** The size is not limited, because the peer is a control machine and a layer can have any size. */
-    private InputStream get(String peer, String path) throws IOException {
-        return new HttpCall(URI.create("https://" + peer + path), CONNECT_MILLIS, READ_MILLIS)
-                .tls(sockets)
-                .body(Long.MAX_VALUE);
+    /** The zone's own images belong to no project, and may use the reserve. */
+    private InputStream download(String peer, RegistryReplica.Link link) throws IOException {
+        HttpCall call = get(peer, ReplicaServer.BLOBS + link.digest());
+        if (projects.containsKey(link.project())
+                && call.status() == 200
+                && Math.max(0, call.sizeBytes()) >= spareBytes.getAsLong()) {
+            call.close();
+            throw new NoSpace();
+        }
+        return call.body(Long.MAX_VALUE);
+    }
+
+    private HttpCall get(String peer, String path) throws IOException {
+        return new HttpCall(URI.create("https://" + peer + path), CONNECT_MILLIS, READ_MILLIS).tls(sockets);
+    }
+
+    private static final class NoSpace extends IOException {
+        private static final long serialVersionUID = 1;
     }
 }

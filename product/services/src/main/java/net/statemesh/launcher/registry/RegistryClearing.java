@@ -2,6 +2,7 @@
 package net.statemesh.launcher.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -41,6 +42,20 @@ public final class RegistryClearing implements AutoCloseable {
     private static final String RELEASES = "/apis/" + ApiGroup.API_VERSION + "/releases";
     private static final List<String> NAMING =
             List.of(RELEASES, "/apis/" + ApiGroup.API_VERSION + "/applications", "/api/v1/pods");
+
+    /** Pruning also removes tagged images, so it must see the workloads that have no pod at the moment. */
+    private static final List<String> WORKLOADS = List.of(
+            "/apis/" + ApiGroup.API_VERSION + "/applications",
+            "/apis/" + ApiGroup.API_VERSION + "/virtualmachines",
+            "/apis/apps/v1/deployments",
+            "/apis/apps/v1/replicasets",
+            "/apis/apps/v1/statefulsets",
+            "/apis/apps/v1/daemonsets",
+            "/apis/batch/v1/cronjobs",
+            "/apis/batch/v1/jobs",
+            "/api/v1/replicationcontrollers",
+            "/api/v1/pods");
+
     private static final int PAGE = 500;
     private static final String NOTHING = "";
     /** Between a push and the application that names the image. */
@@ -60,6 +75,7 @@ public final class RegistryClearing implements AutoCloseable {
 
     private final ReleasedImages waiting = new ReleasedImages();
     private final SharedIndexInformer<Namespace> namespaces;
+    private final ImagePruning pruning;
     private final Thread thread;
     private volatile boolean isFollowing;
     private volatile String version = "";
@@ -72,6 +88,7 @@ public final class RegistryClearing implements AutoCloseable {
         namespaces.exceptionHandler((started, problem) -> true);
         namespaces.addEventHandler(ChangeHandler.of(present -> {}, this::removeProject));
         CompletionStage<?> _ = namespaces.start();
+        this.pruning = new ImagePruning(client, storage, () -> released.add(NOTHING));
         this.thread = Thread.ofPlatform().name("registry-clearing").daemon().start(this::run);
     }
 
@@ -105,7 +122,8 @@ public final class RegistryClearing implements AutoCloseable {
     }
 
     private void clear() throws IOException, InterruptedException {
-        String first = released.poll((waiting.isEmpty() ? UNASKED : RETRY).toSeconds(), TimeUnit.SECONDS);
+        String first = released.poll(
+                (waiting.isEmpty() && pruning.pending().isEmpty() ? UNASKED : RETRY).toSeconds(), TimeUnit.SECONDS);
         boolean isHourly = first == null && waiting.isEmpty();
         List<String> images = new ArrayList<>();
         if (first != null) {
@@ -115,10 +133,11 @@ public final class RegistryClearing implements AutoCloseable {
         released.drainTo(images);
         Instant begin = Instant.now();
         waiting.add(images, begin);
-        Set<String> needed = needed();
+        boolean hasPruned = prune();
+        Set<String> needed = namedBy(NAMING);
         Set<String> unneeded = waiting.unneeded(needed);
         long idleMillis = 0;
-        if (isHourly || !unneeded.isEmpty()) {
+        if (isHourly || hasPruned || !unneeded.isEmpty()) {
             synchronized (storage) {
                 storage.clear(needed::contains, unneeded::contains, begin.minus(DEPLOY), begin);
             }
@@ -127,6 +146,21 @@ public final class RegistryClearing implements AutoCloseable {
         waiting.collected(unneeded, begin);
         long workMillis = Duration.between(begin, Instant.now()).toMillis() - idleMillis;
         TimeUnit.MILLISECONDS.sleep(workMillis * PAUSE_PER_WORK);
+    }
+
+    private boolean prune() throws IOException {
+        List<ConfigMap> requests = pruning.pending();
+        if (requests.isEmpty()) {
+            return false;
+        }
+        Set<String> used = namedBy(WORKLOADS);
+        Set<String> ofReleases = namedBy(List.of(RELEASES));
+        synchronized (storage) {
+            for (ConfigMap request : requests) {
+                pruning.carryOut(request, used, ofReleases);
+            }
+        }
+        return true;
     }
 
     private void removeProject(Namespace namespace) {
@@ -173,10 +207,10 @@ public final class RegistryClearing implements AutoCloseable {
                 });
     }
 
-    /** Every image that an object of the zone names. */
-    private Set<String> needed() throws IOException {
+    /** Every image that an object of these kinds names. */
+    private Set<String> namedBy(List<String> kinds) throws IOException {
         Set<String> images = new HashSet<>();
-        for (String kind : NAMING) {
+        for (String kind : kinds) {
             String next = "";
             do {
                 JsonNode page = page(kind, PAGE, next);
@@ -224,6 +258,7 @@ public final class RegistryClearing implements AutoCloseable {
     @Override
     public void close() {
         namespaces.stop();
+        pruning.close();
         thread.interrupt();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.registry;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -8,8 +9,12 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
@@ -22,6 +27,7 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.prometheus.MetricsHistory;
 import net.statemesh.launcher.prometheus.Prometheus;
+import net.statemesh.machine.DiskReserve;
 import net.statemesh.zone.install.RegistryRoles;
 
 /** Connects the registry with its token service, which runs in the master's process. */
@@ -37,10 +43,23 @@ public final class RegistryTokens implements AutoCloseable {
 
     private final ApiClient api;
     private final TokenService service;
+    private final Daemon enforcement;
 
     /** @param serverIdentity the name of a server certificate that is valid for {@code address} */
     public RegistryTokens(
             ZoneFolder folder, String serverIdentity, InetSocketAddress address, String apiUrl, String registry)
+            throws IOException {
+        this(folder, serverIdentity, address, apiUrl, registry, spareBytes(folder, _ -> DiskReserve.MIN_BYTES));
+    }
+
+    /** @param spareBytes the free disk space that the images of projects may take */
+    public RegistryTokens(
+            ZoneFolder folder,
+            String serverIdentity,
+            InetSocketAddress address,
+            String apiUrl,
+            String registry,
+            LongSupplier spareBytes)
             throws IOException {
         api = new ApiClient(new Kubeconfig(
                 URI.create(apiUrl),
@@ -49,6 +68,7 @@ public final class RegistryTokens implements AutoCloseable {
                 Files.readString(folder.certificate(REVIEWER.name())),
                 Files.readString(folder.key(REVIEWER.name())),
                 null));
+        ImageQuotas quotas = new ImageQuotas(folder.registryImages(), api, spareBytes, Clock.systemUTC());
         try {
             service = new TokenService(
                     address,
@@ -56,12 +76,22 @@ public final class RegistryTokens implements AutoCloseable {
                     signingKey(folder),
                     api,
                     registry,
-                    Clock.systemUTC());
+                    Clock.systemUTC(),
+                    quotas);
             service.serveHistory(new MetricsHistory(new Prometheus(folder), Clock.systemUTC()));
         } catch (IOException | RuntimeException e) {
             api.close();
             throw e;
         }
+        enforcement = Daemon.start("image-quotas", Set.of(IOException.class), quotas::enforce);
+    }
+
+    /** Measures the registry's free space beyond a reserve, which is a function of the disk's size. */
+    public static LongSupplier spareBytes(ZoneFolder folder, LongUnaryOperator reserve) {
+        return () -> {
+            File disk = (Files.exists(folder.registryImages()) ? folder.registryImages() : folder.root()).toFile();
+            return disk.getUsableSpace() - reserve.applyAsLong(disk.getTotalSpace());
+        };
     }
 
     public RegistryTokens serving(OnDemandImages images) {
@@ -102,6 +132,7 @@ public final class RegistryTokens implements AutoCloseable {
 
     @Override
     public void close() {
+        enforcement.close();
         service.close();
         api.close();
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
+import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.daemon.SmallHttpServer;
@@ -24,9 +25,11 @@ import net.statemesh.daemon.SmallHttpServer.ClientCertificate;
 import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.Subject;
+import net.statemesh.images.ImageErrors;
 import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.prometheus.MetricsHistory;
 import net.statemesh.machine.Json;
+import org.jspecify.annotations.Nullable;
 
 /** Exchanges a client certificate of the zone CA, or a token of the zone's API, for a short-lived registry token. */
 public final class TokenService implements AutoCloseable {
@@ -49,6 +52,7 @@ public final class TokenService implements AutoCloseable {
     private final Clock clock;
     private final Semaphore reviews = new Semaphore(MAX_CONCURRENT_REVIEWS, true);
     private final SmallHttpServer server;
+    private final @Nullable ImageQuotas quotas;
 
     /**
      * Starts listening.
@@ -61,11 +65,35 @@ public final class TokenService implements AutoCloseable {
     public TokenService(
             InetSocketAddress address, SSLContext tls, Identity signingKey, ApiClient api, String registry, Clock clock)
             throws IOException {
+        this(address, tls, signingKey, api, registry, clock, null);
+    }
+
+    TokenService(
+            InetSocketAddress address,
+            SSLContext tls,
+            Identity signingKey,
+            ApiClient api,
+            String registry,
+            Clock clock,
+            @Nullable ImageQuotas quotas)
+            throws IOException {
+        this.quotas = quotas;
         this.authorizer = new ImageAuthorizer(api, registry);
         this.signer = new TokenSigner(signingKey);
         this.clock = clock;
         server =
                 SmallHttpServer.at(address).tls(tls, ClientCertificate.OPTIONAL).start(Map.of(PATH, this::respond));
+        if (quotas != null) {
+            ImageUsageEndpoint usage = new ImageUsageEndpoint(authorizer, quotas);
+            server.serve(ImageUsageEndpoint.PATH, exchange -> {
+                reviews.acquireUninterruptibly();
+                try {
+                    return usage.serve(exchange, certificate(exchange));
+                } finally {
+                    reviews.release();
+                }
+            });
+        }
     }
 
     /** Also serves the metrics history, whose callers have the same credentials. */
@@ -112,10 +140,11 @@ public final class TokenService implements AutoCloseable {
         }
         reviews.acquireUninterruptibly();
         try {
-            return authorizer
-                    .authenticate(certificate(exchange), request.username(), request.password())
-                    .map(caller -> issue(caller, request.scopes()))
-                    .orElseGet(() -> error(401, "UNAUTHORIZED", "the credentials are missing, expired or revoked"));
+            Optional<Caller> caller =
+                    authorizer.authenticate(certificate(exchange), request.username(), request.password());
+            return caller.isPresent()
+                    ? issue(caller.get(), request.scopes())
+                    : error(401, "UNAUTHORIZED", "the credentials are missing, expired or revoked");
         } catch (StateMeshException e) {
             LOG.log(Level.WARNING, "event=registry-token-not-issued reason=\"{0}\"", e.sentence());
             return error(503, "UNAVAILABLE", "the API server cannot authorize the request now");
@@ -125,10 +154,20 @@ public final class TokenService implements AutoCloseable {
     }
 
     /** By the protocol, a caller without permission gets a token without that scope, and the registry denies the request. */
-    private Response issue(Caller caller, List<Scope> wanted) {
+    private Response issue(Caller caller, List<Scope> wanted) throws IOException {
         List<Scope> granted = new ArrayList<>();
         for (Scope scope : wanted) {
             Scope allowed = authorizer.authorize(caller, scope);
+            Optional<String> refusal = lackOfSpace(allowed);
+            if (refusal.isPresent()) {
+                ObjectNode body = Json.object();
+                body.putArray("errors")
+                        .addObject()
+                        .put("code", "DENIED")
+                        .put("message", refusal.get())
+                        .put("detail", ImageErrors.NO_SPACE.toString());
+                return Response.json(403, body.toString());
+            }
             if (!allowed.actions().isEmpty()) {
                 granted.add(allowed);
             }
@@ -150,6 +189,14 @@ public final class TokenService implements AutoCloseable {
                         .put("expires_in", lifetime.toSeconds())
                         .put("issued_at", now.toString())
                         .toString());
+    }
+
+    /** Shared repositories hold the zone's own images, which may use the reserve. */
+    private Optional<String> lackOfSpace(Scope allowed) throws IOException {
+        ImageRepository repository = new ImageRepository(allowed.name());
+        return quotas == null || repository.isShared() || !allowed.actions().contains(Scope.PUSH)
+                ? Optional.empty()
+                : quotas.admit(repository.project());
     }
 
     /** A connection can outlive its certificate, so the validity is checked for each request. */

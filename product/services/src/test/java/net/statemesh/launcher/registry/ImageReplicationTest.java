@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.cluster.Sha256;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
@@ -95,6 +96,23 @@ class ImageReplicationTest {
         local.pull(peer);
         assertThat(local.index().links()).containsExactly(later);
         assertThat(local.blob(later.digest())).hasContent("three");
+    }
+
+    @Test
+    void projectsWaitForSpaceWhileTheZonesImagesAreCopied() throws IOException {
+        AtomicLong spareBytes = new AtomicLong(5);
+        ImageReplication tight =
+                new ImageReplication(here, MutualTls.of(new ZoneFolder(keys), "master"), spareBytes::get);
+        push(there, "shop/web/_layers/sha256/" + Sha256.of("a large layer") + "/link", "a large layer", 1_000);
+        push(there, TAG, "one", 1_000);
+        RegistryReplica.Link own = push(there, TAG.replace("shop/web", "statemesh/pause"), "the pause image", 1_000);
+
+        assertThatThrownBy(() -> tight.pull(peer)).hasMessageContaining("paused for the projects [shop]");
+        assertThat(tight.index().links()).containsExactly(own);
+
+        spareBytes.set(100);
+        tight.pull(peer);
+        assertThat(tight.index().links()).hasSize(3);
     }
 
     @Test

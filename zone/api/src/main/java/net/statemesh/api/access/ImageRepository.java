@@ -27,6 +27,12 @@ public record ImageRepository(String path) {
      */
     public static final String POD_USER = "statemesh-pod";
 
+    /** Creating a ConfigMap of this name makes every registry remove the project's unused images once. */
+    public static final String PRUNE_REQUEST = "statemesh-prune-images";
+
+    /** If this key of the request is {@code true}, images that only releases name are unused too. */
+    public static final String PRUNE_RELEASES = "releases";
+
     private static final String PAUSE = "statemesh/pause";
 
     /**

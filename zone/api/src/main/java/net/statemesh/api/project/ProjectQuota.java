@@ -33,8 +33,30 @@ public record ProjectQuota(
         @Nullable
         Quantity bandwidth,
 
-        @JsonPropertyDescription("Maximum sum of the sizes of volume claims, in bytes.") @Nullable
-        Quantity storage) {
+        @JsonPropertyDescription("Maximum size of volumes, their snapshots and deleted volumes, in bytes.") @Nullable
+        Quantity storage,
+
+        @JsonPropertyDescription("Maximum size of the images in the zone's registry, in bytes.") @Nullable
+        Quantity images,
+
+        @JsonPropertyDescription("Maximum size of containers' files and logs on each node, in bytes.") @Nullable
+        Quantity ephemeralStorage,
+
+        @JsonPropertyDescription("Maximum size of the API objects in etcd, in bytes.") @Nullable
+        Quantity apiObjects) {
+
+    public static final ProjectQuota NONE = new ProjectQuota(null, null, null, null);
+
+    /** Creates a quota without limits on images, ephemeral storage and API objects. */
+    public ProjectQuota(
+            @Nullable Quantity cpu,
+            @Nullable Quantity memory,
+            @Nullable Integer pods,
+            @Nullable Integer applications,
+            @Nullable Quantity bandwidth,
+            @Nullable Quantity storage) {
+        this(cpu, memory, pods, applications, bandwidth, storage, null, null, null);
+    }
 
     /** Creates a quota without a limit on storage. */
     public ProjectQuota(
@@ -50,5 +72,10 @@ public record ProjectQuota(
     public ProjectQuota(
             @Nullable Quantity cpu, @Nullable Quantity memory, @Nullable Integer pods, @Nullable Integer applications) {
         this(cpu, memory, pods, applications, null);
+    }
+
+    /** Returns whether the project's applications compete with each other for this quota. */
+    public boolean limitsWorkloads() {
+        return cpu != null || memory != null || pods != null || applications != null;
     }
 }

@@ -4,6 +4,7 @@ package net.statemesh.api.validation;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.project.DiskQuota;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.volume.VolumeNames;
 
@@ -16,6 +17,8 @@ public final class ProjectValidation {
     private static final long LEAST_BITS_PER_SECOND = 1_000;
 
     private static final long MOST_BITS_PER_SECOND = 1_000_000_000_000_000L;
+
+    private static final long MIN_DISK_BYTES = 1 << 20;
 
     private ProjectValidation() {}
 
@@ -33,6 +36,17 @@ public final class ProjectValidation {
                     "spec.quota.storage",
                     storage,
                     "0, or a size of at least 320Mi, such as 100Gi");
+            for (DiskQuota disk : List.of(DiskQuota.IMAGES, DiskQuota.EPHEMERAL_STORAGE, DiskQuota.API_OBJECTS)) {
+                Quantity size = disk.of(spec.quota());
+                boolean allowsZero = disk == DiskQuota.IMAGES;
+                violations.require(
+                        size == null
+                                || (allowsZero && isWithin(size, 0, 0))
+                                || isWithin(size, MIN_DISK_BYTES, Long.MAX_VALUE),
+                        "spec.quota." + disk.field(),
+                        size,
+                        (allowsZero ? "0, or " : "") + "a size of at least 1Mi, such as 10Gi");
+            }
             Quantity bandwidth = spec.quota().bandwidth();
             violations.require(
                     bandwidth == null || isWithin(bandwidth, LEAST_BITS_PER_SECOND, MOST_BITS_PER_SECOND),

@@ -42,6 +42,7 @@ public final class AdmissionPolicies {
                                 NodePolicies.podStatus(),
                                 WorkloadPolicies.templates(),
                                 WorkloadPolicies.services(),
+                                ApiObjectPolicy.policy(),
                                 WorkloadPolicies.images(zone.registry())))
                 .toList();
     }

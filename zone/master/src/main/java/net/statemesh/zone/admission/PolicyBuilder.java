@@ -37,11 +37,26 @@ final class PolicyBuilder {
         return this;
     }
 
+    /** Matches all kinds, without their subresources, in the namespaces that have the label. */
+    PolicyBuilder onNamespacedObjects(String label, String... operations) {
+        on("*", List.of("*"), operations);
+        spec.editMatchConstraints()
+                .editLastResourceRule()
+                .withScope("Namespaced")
+                .endResourceRule()
+                .endMatchConstraints();
+        return inNamespacesWith(label);
+    }
+
     PolicyBuilder inProjects() {
+        return inNamespacesWith(Labels.PROJECT);
+    }
+
+    private PolicyBuilder inNamespacesWith(String label) {
         spec.editOrNewMatchConstraints()
                 .withNewNamespaceSelector()
                 .addNewMatchExpression()
-                .withKey(Labels.PROJECT)
+                .withKey(label)
                 .withOperator("Exists")
                 .endMatchExpression()
                 .endNamespaceSelector()

@@ -316,7 +316,8 @@ public final class ApplicationController implements AutoCloseable {
     /** The application itself, and all that compete with it for a host or for its project's quota. */
     private List<Application> rivals(Application application, @Nullable ProjectSpec project) {
         ApplicationIndex index = cache.applicationIndex();
-        boolean hasQuota = project != null && project.quota() != null;
+        boolean hasQuota =
+                project != null && project.quota() != null && project.quota().limitsWorkloads();
         Map<ObjectKey, Application> rivals = new HashMap<>();
         Consumer<Application> add = rival -> rivals.putIfAbsent(ObjectKey.of(rival), rival);
         add.accept(application);

@@ -98,7 +98,7 @@ public final class ApplicationTriggers {
         boolean hasBudget = AdmittedReplicas.budgetOf(after).isPresent();
         if (before == null
                 || !Objects.equals(before.getSpec(), spec)
-                || (spec != null && spec.quota() != null)
+                || (spec != null && spec.quota() != null && spec.quota().limitsWorkloads())
                 || hasBudget != AdmittedReplicas.budgetOf(before).isPresent()) {
             cache.applicationIndex().ofProject(after.getMetadata().getName()).forEach(this::add);
         } else if (hasBudget) {

@@ -11,7 +11,8 @@ import net.statemesh.api.ObjectMetadata;
 
 /**
  * Deletes objects with preconditions. A late request, for example from a former leader, must not delete another object
- * with the same name. All methods except {@link #delete} also require an unchanged resource version.
+ * with the same name. All methods except {@link #delete} and {@link #deleteWithin} also
+ * require an unchanged resource version.
  */
 public final class ExactDeletion {
     private static final long AT_ONCE = 0;
@@ -26,6 +27,14 @@ public final class ExactDeletion {
     /** Deletes the pod with its own grace period. Fails with status 409 if it has changed. */
     public static void end(KubernetesClient client, Pod seen) {
         send(client, seen, unchanged(seen).build());
+    }
+
+    /** Deletes the pod with this UID in any version, and overrides its grace period. */
+    public static void deleteWithin(KubernetesClient client, Pod seen, long graceSeconds) {
+        send(
+                client,
+                seen,
+                preconditions(seen).withGracePeriodSeconds(graceSeconds).build());
     }
 
     /** Force-deletes the unchanged pod, for a node that cannot confirm its termination. */

@@ -1,18 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import net.statemesh.api.Finalizers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.files.FileSystem;
+import net.statemesh.api.project.DiskQuota;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.project.ProjectStatus;
 import net.statemesh.zone.cache.PodView;
 import net.statemesh.zone.cache.ZoneCache;
@@ -122,7 +127,14 @@ public final class ProjectController implements AutoCloseable {
         return !project.equals(ObjectMetadata.labels(namespace).get(Labels.PROJECT));
     }
 
-    /** Fails with a conflict if the project has changed. */
+    /** The project {@code default} comes with the zone, and its namespace may hold a cluster's other workloads. */
+    private static boolean isNew(Project project) {
+        String name = project.getMetadata().getName();
+        return !name.equals(SystemNames.DEFAULT_PROJECT)
+                && (project.getStatus() == null || project.getStatus().phase() == null);
+    }
+
+    /** A new project gets its default quota in the same write. Fails with a conflict if the project has changed. */
     private void writeFinalizers(Project project, boolean present) {
         List<String> finalizers = new ArrayList<>(project.getMetadata().getFinalizers());
         finalizers.remove(Finalizers.PROJECT);
@@ -131,6 +143,14 @@ public final class ProjectController implements AutoCloseable {
         }
         Project changed = copy(project);
         changed.getMetadata().setFinalizers(finalizers);
+        if (present && isNew(project)) {
+            Map<String, String> settings = cache.settings().getStore().list().stream()
+                    .findFirst()
+                    .map(ConfigMap::getData)
+                    .orElse(Map.of());
+            changed.setSpec(DiskQuota.withDefaults(
+                    Objects.requireNonNullElseGet(project.getSpec(), () -> ProjectSpec.ownedBy(null)), settings));
+        }
         client.resource(changed).update();
     }
 

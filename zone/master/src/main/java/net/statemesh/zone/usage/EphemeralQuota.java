@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.usage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import net.statemesh.api.Quantities;
+
+/** Chooses the pods to evict from one node. The quota applies to each node, so a false report harms no other. Pure. */
+final class EphemeralQuota {
+    /** Keeps the sum of a node's reports from overflowing. */
+    private static final long MAX_POD_BYTES = 1L << 50;
+
+    record Eviction(Pod pod, String message) {}
+
+    private EphemeralQuota() {}
+
+    /** Takes each project's largest pods until the others fit. The summary is the kubelet's, and limits are in bytes. */
+    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, Map<String, Long> limits) {
+        Map<String, Long> reported = new HashMap<>();
+        summary.path("pods")
+                .forEach(pod -> reported.put(
+                        pod.at("/podRef/uid").asText(),
+                        Math.clamp(pod.at("/ephemeral-storage/usedBytes").asLong(), 0, MAX_POD_BYTES)));
+        ToLongFunction<Pod> bytes =
+                pod -> reported.getOrDefault(pod.getMetadata().getUid(), 0L);
+        Map<String, Long> sums = new HashMap<>();
+        List<Eviction> evictions = new ArrayList<>();
+        for (Pod pod : pods.stream().sorted(Comparator.comparingLong(bytes)).toList()) {
+            String project = pod.getMetadata().getNamespace();
+            long limit = limits.getOrDefault(project, Long.MAX_VALUE);
+            if (sums.merge(project, bytes.applyAsLong(pod), Long::sum) > limit) {
+                evictions.add(new Eviction(
+                        pod,
+                        "The pod was evicted, because the project's container files and logs on %s exceed its quota ephemeralStorage of %s. This pod used %dMi. Write to a volume, or ask the zone administrator for a larger quota."
+                                .formatted(
+                                        pod.getSpec().getNodeName(),
+                                        Quantities.ofBytes(limit),
+                                        Math.ceilDiv(bytes.applyAsLong(pod), 1 << 20))));
+            }
+        }
+        return evictions;
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.zone.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.util.List;
+import java.util.Map;
+import net.statemesh.machine.Json;
+import org.junit.jupiter.api.Test;
+
+class EphemeralQuotaTest {
+    private final ObjectNode summary = Json.object();
+
+    @Test
+    void largestPodsOfTheProjectAreEvictedUntilTheRestFits() {
+        List<Pod> pods = List.of(
+                pod("shop", "large", 70),
+                pod("shop", "small", 40),
+                pod("shop", "medium", 60),
+                pod("blog", "within", 100),
+                pod("old", "unlimited", 999));
+        assertThat(evicted(pods)).containsExactly("large");
+    }
+
+    @Test
+    void absurdReportsNeitherOverflowNorCancelOut() {
+        assertThat(evicted(List.of(
+                        pod("shop", "a", Long.MAX_VALUE),
+                        pod("shop", "b", Long.MAX_VALUE),
+                        pod("shop", "c", Long.MIN_VALUE))))
+                .containsExactly("a", "b");
+    }
+
+    private List<String> evicted(List<Pod> pods) {
+        return EphemeralQuota.evictions(pods, summary, Map.of("shop", 100L, "blog", 100L)).stream()
+                .map(each -> each.pod().getMetadata().getUid())
+                .toList();
+    }
+
+    private Pod pod(String project, String uid, long bytes) {
+        ObjectNode stats = summary.withArray("/pods").addObject();
+        stats.putObject("podRef").put("uid", uid);
+        stats.putObject("ephemeral-storage").put("usedBytes", bytes);
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(project)
+                .withUid(uid)
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .build();
+    }
+}
