@@ -53,8 +53,11 @@ import net.statemesh.cli.nodes.NodeInfo;
 import net.statemesh.cli.nodes.Uncordon;
 import net.statemesh.cli.prices.PriceCommands;
 import net.statemesh.cli.projects.CreateProject;
+import net.statemesh.cli.projects.DefaultQuota;
 import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
+import net.statemesh.cli.projects.PruneImages;
+import net.statemesh.cli.projects.ShowUsage;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.regions.RegionCommands;
 import net.statemesh.cli.tokens.CreateToken;
@@ -108,6 +111,9 @@ public final class StandardCommands implements CommandCatalog {
             leaf("list", "List projects; * marks the current one.", ListProjects::new),
             leaf("create", "Create or update a project.", CreateProject::new),
             leaf("use", "Make a project the current one.", UseProject::new),
+            leaf("usage", "Show the current project's disk quotas and usage.", ShowUsage::new),
+            leaf("prune-images", "Remove the current project's unused images.", PruneImages::new),
+            leaf("default-quota", "Show or change the quota of new projects.", DefaultQuota::new),
             leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
 
     private static final CommandEntry.Group TOKENS = group(

@@ -55,8 +55,8 @@ public final class CreateProject implements Callable<Integer> {
     @Option(names = "--memory", paramLabel = "BYTES", description = "Quota: sum of memory requests.")
     private @Nullable String memory;
 
-    @Option(names = "--storage", paramLabel = "BYTES", description = "Quota: sum of volume sizes.")
-    private @Nullable String storage;
+    @Mixin
+    private final DiskQuotaOptions disks = new DiskQuotaOptions();
 
     @Option(names = "--pods", paramLabel = "N", description = "Quota: number of pods.")
     private @Nullable Integer pods;
@@ -99,7 +99,9 @@ public final class CreateProject implements Callable<Integer> {
         validate(manifest);
         try (ApiClient api = session.api()) {
             Optional<SelfServiceProjects> selfService =
-                    manifest.path("spec").isEmpty() ? SelfServiceProjects.find(session, api) : Optional.empty();
+                    manifest.path("spec").isEmpty() && disks.given().isEmpty()
+                            ? SelfServiceProjects.find(session, api)
+                            : Optional.empty();
             if (selfService.isPresent()) {
                 JsonNode created = selfService.get().create(name);
                 name = ListProjects.name(created);
@@ -115,6 +117,11 @@ public final class CreateProject implements Callable<Integer> {
             JsonNode written = there && !onlyNew
                     ? api.mergePatch(ApiPaths.project(name), Json.object().set("spec", manifest.get("spec")))
                     : api.create(ApiPaths.projects(), manifest);
+            if (!disks.removals().isEmpty()) {
+                // The master would fill in a limit that is removed before it has seen the project.
+                new ProjectWait(api).ready(name, wait.timeout());
+                written = api.mergePatch(ApiPaths.project(name), disks.removals());
+            }
             if (wait.wanted()) {
                 written = new ProjectWait(api).ready(name, wait.timeout());
             }
@@ -164,9 +171,7 @@ public final class CreateProject implements Callable<Integer> {
         if (memory != null) {
             quota.put("memory", memory);
         }
-        if (storage != null) {
-            quota.put("storage", storage);
-        }
+        quota.setAll(disks.limits());
         if (pods != null) {
             quota.put("pods", pods);
         }
@@ -187,6 +192,11 @@ public final class CreateProject implements Callable<Integer> {
         if (!Hostnames.isDnsLabel(name)) {
             wrong.add(new Violation("NAME", name, "a DNS label (a-z, 0-9 and -; at most 63)"));
         }
+        requireValid(manifest, wrong, "create");
+    }
+
+    static void requireValid(ObjectNode manifest, List<Violation> known, String command) {
+        List<Violation> wrong = new ArrayList<>(known);
         wrong.addAll(Schema.ofProjects().check(manifest.get("spec")));
         if (wrong.isEmpty()) {
             wrong.addAll(
@@ -197,7 +207,7 @@ public final class CreateProject implements Callable<Integer> {
                     CliErrors.USAGE,
                     wrong.getFirst().sentence() + ".",
                     wrong.stream().skip(1).map(Violation::sentence).toList(),
-                    List.of("statemesh projects create --help"));
+                    List.of("statemesh projects " + command + " --help"));
         }
     }
 }

@@ -212,6 +212,19 @@ class EndToEndTest extends EndToEndFixture {
     }
 
     @Test
+    void defaultQuotaAppliesOnlyToLaterProjects() {
+        assertThat(run("projects", "create", "earlier").code()).isZero();
+        assertThat(run("projects", "default-quota", "--images", "5").err()).contains("at least 1Mi");
+        assertThat(run("projects", "default-quota", "--images", "5Gi").out()).containsPattern("images +5Gi");
+
+        assertThat(run("projects", "create", "later", "--storage", "none", "-o", "json")
+                        .out())
+                .contains("5Gi", "256Mi")
+                .doesNotContain("100Gi");
+        assertThat(run("projects", "create", "earlier", "-o", "json").out()).contains("20Gi", "100Gi");
+    }
+
+    @Test
     void projectKeepsWhatIsNotGiven() throws IOException {
         assertThat(run("projects", "create", "kept", "--owner", "alice", "--cpu", "4")
                         .code())

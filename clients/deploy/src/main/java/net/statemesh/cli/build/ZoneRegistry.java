@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build;
 
+import java.net.URI;
 import java.util.List;
+import java.util.function.Supplier;
 import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ZoneRegistry {
+    private static final int TOKEN_SERVICE_PORT = 10_280;
+
     private final ApiClient api;
     private @Nullable String name;
     private @Nullable String pushAddress;
@@ -73,6 +77,39 @@ public final class ZoneRegistry {
         return name() + "/" + new ImageReference(repository, "not-built");
     }
 
+    public boolean hasTokenService() {
+        try (Registry registry = Registry.secure(pushAddress(), ClientTls.context(api.who()))) {
+            return registry.acceptsApiTokens();
+        }
+    }
+
+    /** Returns a client of the token service's other endpoints, which the caller must close. */
+    public ApiClient openService() {
+        Kubeconfig who = api.who();
+        URI service =
+                URI.create("https://" + URI.create("https://" + pushAddress()).getHost() + ":" + TOKEN_SERVICE_PORT);
+        return new ApiClient(new Kubeconfig(
+                service, who.user(), who.authorityPem(), who.certificatePem(), who.keyPem(), who.token()));
+    }
+
+    /** Runs a push by buildah, which does not print why the zone has refused it. */
+    public <T> T explainingRefusal(String repository, Supplier<T> push) {
+        try {
+            return push.get();
+        } catch (StateMeshException failure) {
+            if (!failure.code().equals(ImageErrors.BUILD_FAILED)) {
+                try (Registry registry = open()) {
+                    if (registry.acceptsApiTokens()) {
+                        registry.token(repository, true);
+                    }
+                } catch (StateMeshException refusal) {
+                    throw refusal.code().equals(ImageErrors.NO_SPACE) ? refusal : failure;
+                }
+            }
+            throw failure;
+        }
+    }
+
     /** Returns a client that the caller must close. */
     public Registry open() {
         return Registry.secure(
@@ -85,10 +122,8 @@ public final class ZoneRegistry {
      */
     public DockerfileBuild.Credentials credentials() {
         Kubeconfig who = api.who();
-        try (Registry registry = Registry.secure(pushAddress(), ClientTls.context(who))) {
-            String token = who.token() != null && registry.acceptsApiTokens() ? who.token() : null;
-            return new DockerfileBuild.Credentials(who.authorityPem(), who.certificatePem(), who.keyPem(), token);
-        }
+        String token = who.token() != null && hasTokenService() ? who.token() : null;
+        return new DockerfileBuild.Credentials(who.authorityPem(), who.certificatePem(), who.keyPem(), token);
     }
 
     /** Pushes an image, and returns the name by which nodes pull it. */

@@ -20,13 +20,16 @@ record BuildahEngine(ZoneRegistry registry, String repository, Environment envir
     public DockerfileBuild.Built build(Path folder, BuildOptions options) {
         String address = registry.pushAddress();
         listener.progress("  building " + folder.resolve(options.dockerfile()) + " with buildah");
-        return reported(DockerfileBuild.build(folder, options, address, repository, registry.credentials()));
+        return reported(registry.explainingRefusal(
+                repository, () -> DockerfileBuild.build(folder, options, address, repository, registry.credentials())));
     }
 
     @Override
     public DockerfileBuild.Built buildRecipe(Path folder, String dockerfile, Map<String, String> arguments) {
-        return reported(new RecipeBuild(folder, dockerfile, arguments, repository, caches())
-                .push(registry.pushAddress(), registry.credentials()));
+        return reported(registry.explainingRefusal(
+                repository,
+                () -> new RecipeBuild(folder, dockerfile, arguments, repository, caches())
+                        .push(registry.pushAddress(), registry.credentials())));
     }
 
     @Override

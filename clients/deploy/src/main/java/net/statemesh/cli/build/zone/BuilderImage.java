@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build.zone;
 
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,25 +12,19 @@ import net.statemesh.cli.build.BuildErrors;
 import net.statemesh.cli.build.ZoneRegistry;
 import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.Kubeconfig;
 
 /** Asks the zone for the builder's image, which its master packs on first use. */
 final class BuilderImage {
-    /** The listener of the registry's token service. */
-    private static final int PORT = 10_280;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private BuilderImage() {}
 
-    static String await(ApiClient api, ZoneRegistry registry, DeployListener listener) {
-        Kubeconfig who = api.who();
-        URI service = URI.create(
-                "https://" + URI.create("https://" + registry.pushAddress()).getHost() + ":" + PORT);
+    static String await(ZoneRegistry registry, DeployListener listener) {
+
         Instant deadline = Instant.now().plus(TIMEOUT);
-        try (ApiClient images = new ApiClient(new Kubeconfig(
-                service, who.user(), who.authorityPem(), who.certificatePem(), who.keyPem(), who.token()))) {
+        try (ApiClient images = registry.openService()) {
             for (boolean isFirst = true; Instant.now().isBefore(deadline); isFirst = false) {
                 String image = images.get("/service-images/" + BuilderPod.IMAGE)
                         .path("image")

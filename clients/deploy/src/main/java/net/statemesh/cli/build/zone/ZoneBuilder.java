@@ -51,7 +51,7 @@ public record ZoneBuilder(ApiClient api, BuildSize size) implements SourceBuilde
                 registry.pushAddress(),
                 api.who().authorityPem());
         BuildJob.requirePermission(api, request.project());
-        String image = BuilderImage.await(api, registry, listener);
+        String image = BuilderImage.await(registry, listener);
         BuildJob job = BuildJob.create(api, request, image, size);
         BuiltImage built;
         try (job;
