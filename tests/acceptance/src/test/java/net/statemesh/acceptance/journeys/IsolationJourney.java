@@ -30,6 +30,11 @@ final class IsolationJourney extends Journey {
         neighbour.register();
         deployPage("visitor", "visitor");
         deployPage(neighbour.actor(), "vault", "vault");
+        assertThat(json(owner(), "projects", "usage"))
+                .as("the image counts against the default quota")
+                .filteredOn(row -> row.path("usedBytes").asLong() > 0)
+                .map(row -> row.path("limit").asText())
+                .containsExactly("20Gi");
         for (String name :
                 List.of("visitor", "visitor." + customer.name(), "visitor." + customer.name() + ".svc.cluster.local")) {
             assertThat(fetch(owner(), "visitor", name)).as(name).isEqualTo("visitor");
