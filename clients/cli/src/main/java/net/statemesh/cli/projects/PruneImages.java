@@ -66,7 +66,7 @@ public final class PruneImages implements Callable<Integer> {
         return 0;
     }
 
-    /** Returns the UID of a new request. It stays, for control machines that are down. */
+    /** Returns the UID of a new request. It stays, because other control machines may be slower. */
     private String request(ApiClient api, String project) {
         String configMaps = "/api/v1/namespaces/" + project + "/configmaps";
         String path = configMaps + "/" + ImageRepository.PRUNE_REQUEST;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ import net.statemesh.zone.cache.ChangeHandler;
 /** The requests to remove a project's unused images. Each machine records the last one that it has carried out. */
 final class ImagePruning implements AutoCloseable {
     private static final String DONE = "pruned";
+
+    /** A new or restored machine has no record, and must not apply an old request to images that it is copying. */
+    private final Instant oldest = Instant.now().minus(Duration.ofMinutes(1));
 
     private final Path root;
     private final SharedIndexInformer<ConfigMap> requests;
@@ -45,8 +49,9 @@ final class ImagePruning implements AutoCloseable {
     List<ConfigMap> pending() throws IOException {
         List<ConfigMap> pending = new ArrayList<>();
         for (ConfigMap request : requests.getStore().list()) {
-            if (!lastRequest(root, request.getMetadata().getNamespace())
-                    .equals(request.getMetadata().getUid())) {
+            ObjectMeta metadata = request.getMetadata();
+            boolean isDone = lastRequest(root, metadata.getNamespace()).equals(metadata.getUid());
+            if (!isDone && Instant.parse(metadata.getCreationTimestamp()).isAfter(oldest)) {
                 pending.add(request);
             }
         }
