@@ -60,6 +60,7 @@ import net.statemesh.cli.projects.PruneImages;
 import net.statemesh.cli.projects.ShowUsage;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.regions.RegionCommands;
+import net.statemesh.cli.status.ShowStatus;
 import net.statemesh.cli.tokens.CreateToken;
 import net.statemesh.cli.tokens.ListTokens;
 import net.statemesh.cli.tokens.RevokeToken;
@@ -151,6 +152,7 @@ public final class StandardCommands implements CommandCatalog {
                 WalletCommands.wallet(),
                 WalletCommands.settlement(),
                 BridgeCommands.group(),
+                leaf("status", "Check whether the zone works.", ShowStatus::new),
                 PROJECTS,
                 TOKENS,
                 UserCommands.group(),
