@@ -23,7 +23,8 @@ prepare_zone_tests() {
 # The journeys need these programs, and so do the suites that open a zone of the last release with them.
 # shellcheck disable=SC2120 # ./build passes further packages
 prepare_journeys() {
-  prepare_zone_tests "${mesh_packages[@]}" "${vm_packages[@]}" chromium:chromium tcpdump:tcpdump procps:pgrep "$@"
+  prepare_zone_tests "${mesh_packages[@]}" "${vm_packages[@]}" prometheus:promtool prometheus-alertmanager:amtool \
+    chromium:chromium tcpdump:tcpdump procps:pgrep "$@"
   install_s3_clients
   install_seaweedfs || say "The tests with a customer's own bucket will fail. Put SeaweedFS's weed on the PATH, or install micromamba, which fetches it."
   # `vms enable` downloads the kernel that the package lists name, and the archive keeps only recent ones.
