@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cluster.etcd;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -87,7 +88,7 @@ public final class NamespaceSizes implements AutoCloseable {
                     .with(RANGE_END, "/registry0")
                     .with(LIMIT, PAGE_KEYS)
                     .with(KEYS_ONLY, 1));
-            for (ByteBuffer each : page.all(KVS)) {
+            for (ByteString each : page.all(KVS)) {
                 EtcdMessage entry = EtcdMessage.parse(each);
                 key = entry.text(KEY);
                 Matcher parts = NAMESPACED.matcher(key);
@@ -106,9 +107,9 @@ public final class NamespaceSizes implements AutoCloseable {
         if (before != null && before.revision() == revision) {
             return before;
         }
-        List<ByteBuffer> stored = range(new EtcdMessage().with(KEY, key)).all(KVS);
+        List<ByteString> stored = range(new EtcdMessage().with(KEY, key)).all(KVS);
         return new Measured(
-                namespace, revision, stored.isEmpty() ? 0 : stored.getFirst().remaining());
+                namespace, revision, stored.isEmpty() ? 0 : stored.getFirst().size());
     }
 
     private EtcdMessage range(EtcdMessage request) throws IOException, InterruptedException {
@@ -116,7 +117,7 @@ public final class NamespaceSizes implements AutoCloseable {
     }
 
     private EtcdMessage call(String method, EtcdMessage request) throws IOException, InterruptedException {
-        byte[] message = request.bytes();
+        byte[] message = request.fields().toByteArray();
         ByteBuffer frame = ByteBuffer.allocate(FRAME_HEADER_BYTES + message.length)
                 .put((byte) 0)
                 .putInt(message.length)
@@ -132,7 +133,7 @@ public final class NamespaceSizes implements AutoCloseable {
         if (body.length < FRAME_HEADER_BYTES || body[0] != 0) {
             throw new IOException("etcd at " + member + " refused the call " + method);
         }
-        return EtcdMessage.parse(ByteBuffer.wrap(body).position(FRAME_HEADER_BYTES));
+        return EtcdMessage.parse(ByteString.copyFrom(body).substring(FRAME_HEADER_BYTES));
     }
 
     @Override
