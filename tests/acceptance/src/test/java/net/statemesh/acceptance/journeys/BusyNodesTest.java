@@ -23,11 +23,7 @@ class BusyNodesTest {
     @Test
     @Timeout(2400)
     void noNodeIsJailedOrDeclaredDeadWhileCustomersUseAllCores() throws IOException {
-        String running = System.getProperty("statemesh.zone");
-        try (Setup setup = running == null ? Setup.create(Engine.KUBERNETES) : Setup.borrow(Path.of(running))) {
-            if (running == null) {
-                setup.up();
-            }
+        try (Setup setup = Setup.startOrBorrow()) {
             setup.awaitAllElected();
             Customer customer = setup.customer(Capability.TOWERS);
             customer.register();

@@ -20,11 +20,7 @@ import org.junit.jupiter.api.Test;
 class FullProjectTest {
     @Test
     void customerWhoFillsEveryStoreIsRefusedAndHarmsNobody() throws IOException, InterruptedException {
-        String running = System.getProperty("statemesh.zone");
-        try (Setup setup = running == null ? Setup.create(Engine.KUBERNETES) : Setup.borrow(Path.of(running))) {
-            if (running == null) {
-                setup.up();
-            }
+        try (Setup setup = Setup.startOrBorrow()) {
             setup.awaitAllElected();
             new Filling(setup.customer(Capability.ISOLATION).sibling("full").register()).perform();
         }

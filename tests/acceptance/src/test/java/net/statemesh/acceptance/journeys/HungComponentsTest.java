@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +39,7 @@ class HungComponentsTest {
 
     @BeforeAll
     void start() throws Exception {
-        String running = System.getProperty("statemesh.zone");
-        setup = running == null ? Setup.create(Engine.KUBERNETES) : Setup.borrow(Path.of(running));
-        if (running == null) {
-            setup.up();
-        }
+        setup = Setup.startOrBorrow();
         webhook = AlertWebhook.setFor(setup);
     }
 

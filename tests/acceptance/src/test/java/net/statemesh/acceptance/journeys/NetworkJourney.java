@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.acceptance.Actor;
@@ -34,13 +33,7 @@ abstract class NetworkJourney extends Journey implements Journey.WithFinish {
 
     /** Starts two zones with two nodes each, unless the system property {@code statemesh.zone} names the first of two that run. */
     static Setup start(String... options) {
-        String running = System.getProperty("statemesh.zone");
-        if (running != null) {
-            return Setup.borrow(Path.of(running));
-        }
-        Setup setup = Setup.create(Engine.KUBERNETES);
-        setup.up(words(List.of("--zones=2", "--nodes=2"), options));
-        return setup;
+        return Setup.startOrBorrow(words(List.of("--zones=2", "--nodes=2"), options));
     }
 
     /** Deposits into a zone's pot, and lets the wallet pay for the project there. */

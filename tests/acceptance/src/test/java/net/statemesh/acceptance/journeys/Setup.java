@@ -61,6 +61,23 @@ final class Setup implements AutoCloseable {
                 "-" + UUID.randomUUID().toString().substring(0, 4));
     }
 
+    /** Starts a zone on Kubernetes, unless the system property {@code statemesh.zone} names one that runs. */
+    static Setup startOrBorrow(String... options) {
+        String running = System.getProperty("statemesh.zone");
+        if (running != null) {
+            return borrow(Path.of(running));
+        }
+        Setup setup = create(Engine.KUBERNETES);
+        try {
+            setup.up(options);
+            return setup;
+        } catch (RuntimeException | AssertionError e) {
+            try (setup) {
+                throw e;
+            }
+        }
+    }
+
     void up(String... options) {
         String[] all = Journey.words(OPTIONS, options);
         zone.up(engine == Engine.KUBERNETES ? EmbeddedZone.onKubernetes(all) : all);
