@@ -33,7 +33,6 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
-import net.statemesh.launcher.up.Progress;
 import net.statemesh.zone.install.RouterPods;
 import org.jspecify.annotations.Nullable;
 

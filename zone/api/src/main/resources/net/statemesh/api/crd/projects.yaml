@@ -70,6 +70,13 @@ spec:
                 description: "Resource limits of the whole project. An absent limit\
                   \ means no limit."
                 properties:
+                  apiObjects:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Maximum size of the API objects in etcd, in bytes."
+                    pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
                   applications:
                     description: "Maximum number of applications."
                     maximum: 100000.0
@@ -90,6 +97,22 @@ spec:
                     description: "Maximum sum of CPU requests, in cores."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
+                  ephemeralStorage:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Maximum size of containers' files and logs on each\
+                      \ node, in bytes."
+                    pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
+                  images:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Maximum size of the images in the zone's registry,\
+                      \ in bytes."
+                    pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
                   memory:
                     anyOf:
                     - type: "integer"
@@ -106,7 +129,8 @@ spec:
                     anyOf:
                     - type: "integer"
                     - type: "string"
-                    description: "Maximum sum of the sizes of volume claims, in bytes."
+                    description: "Maximum size of volumes, their snapshots and deleted\
+                      \ volumes, in bytes."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
                 type: "object"
