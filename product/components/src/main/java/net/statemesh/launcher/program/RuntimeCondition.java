@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
 import net.statemesh.api.node.RuntimeVersions;
@@ -43,11 +42,9 @@ final class RuntimeCondition {
     }
 
     private static String searchPath() throws IOException {
-        return Host.services().installed().stream()
-                .filter(service -> service.name().equals("containerd"))
-                .flatMap(service -> Stream.ofNullable(service.environment().get("PATH")))
-                .findFirst()
-                .orElse(RuntimeExecutables.OF_DISTRIBUTION.searchPath());
+        return RuntimeExecutables.usedBy(Host.services().installed())
+                .orElse(RuntimeExecutables.OF_DISTRIBUTION)
+                .searchPath();
     }
 
     static NodeCondition of(RuntimeVersions versions, Instant now) {

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.node.RuntimeVersions;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.launcher.process.Command;
 
@@ -35,6 +37,18 @@ public record RuntimeExecutables(List<Path> folders) {
             }
         }
         return new RuntimeExecutables(List.copyOf(folders));
+    }
+
+    /** Returns the runtime that a machine's services use, or empty if they include no containerd. */
+    public static Optional<RuntimeExecutables> usedBy(List<Service> services) {
+        return services.stream()
+                .filter(service -> service.name().equals("containerd"))
+                .findFirst()
+                .map(service -> service.environment().getOrDefault("PATH", "").replace(SYSTEM_PATH, ""))
+                .map(path -> new RuntimeExecutables(Stream.of(path.split(":", -1))
+                        .filter(folder -> !folder.isEmpty())
+                        .map(Path::of)
+                        .toList()));
     }
 
     public boolean provides(String program) {

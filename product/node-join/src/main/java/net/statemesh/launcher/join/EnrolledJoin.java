@@ -131,9 +131,16 @@ public final class EnrolledJoin {
                 Optional.of(settings.binaries()).filter(path -> !path.isEmpty()).map(Path::of);
         UpstreamInstaller installer =
                 new UpstreamInstaller(UpstreamInstaller.FOLDER, text -> steps.doing("binaries", text));
+        // Running pods may not survive the step from the distribution's containerd, so the operator must ask for it.
+        boolean keepsRuntime = options.settings().binaries().isEmpty()
+                && RuntimeExecutables.usedBy(Host.services().installed())
+                        .filter(RuntimeExecutables.OF_DISTRIBUTION::equals)
+                        .isPresent();
         // The machines of a local zone use their host's runtime.
-        RuntimeExecutables runtime = RuntimeExecutables.install(
-                installer, binaries, settings.cgroupRoot().isEmpty());
+        RuntimeExecutables runtime = keepsRuntime
+                ? RuntimeExecutables.OF_DISTRIBUTION
+                : RuntimeExecutables.install(
+                        installer, binaries, settings.cgroupRoot().isEmpty());
         Host.requirePackages(
                 PACKAGES.stream().filter(each -> !runtime.provides(each.name())).toList(),
                 options.installPackages(),
