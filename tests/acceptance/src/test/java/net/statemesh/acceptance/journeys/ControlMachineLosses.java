@@ -32,6 +32,7 @@ final class ControlMachineLosses extends NetworkJourney {
     private String survivor = Setup.CONTROL_MACHINE;
     private Instant steadySince;
     private String replica;
+    private String diaryUrl;
 
     ControlMachineLosses(Customer customer) throws IOException, InterruptedException {
         super(customer);
@@ -45,14 +46,15 @@ final class ControlMachineLosses extends NetworkJourney {
         step("The customer deploys.");
         owner().ok("members", "add", wallet.address());
         logins.forEach(login -> deployPage(login.actor(), APPLICATION, APPLICATION, "--cpu=" + MILLICORES + "m"));
-        deployPage("diary", "diary", "--volume=data:/data:320Mi");
+        diaryUrl = deployPage("diary", "diary", "--volume=data:/data:320Mi");
         awaitCallsAcross();
         // From here on, the second zone only has to carry traffic, and the new machines need its CPU time.
         remote.admin()
                 .on(
                         Setup.CONTROL_MACHINE,
-                        "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain")
+                        "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain zone-maintenance")
                 .succeeded();
+        remote.admin().on("node-1", "statemesh host stop tower").succeeded();
         setup.admin()
                 .on(survivor, PASSPHRASE + "statemesh zone backup --no-images " + BACKUP)
                 .succeeded();
@@ -122,7 +124,7 @@ final class ControlMachineLosses extends NetworkJourney {
         step("The zones call each other through an edge machine.");
     }
 
-    /** Everything here needs something that happens after the call has begun. */
+    /** Waits for each capability to resume. Each needs something that happens after the call has begun. */
     @Override
     void verify() throws IOException, InterruptedException {
         Instant start = Instant.now();
@@ -131,7 +133,7 @@ final class ControlMachineLosses extends NetworkJourney {
         eventually(() -> owner().kubectl("get", "pods").succeeded());
         awaitCallsAcross();
         step("  The zones call each other.");
-        signIn();
+        eventually(this::signIn);
         deployWithVolume();
         step("  Sign-in, a deploy, a pull and the volume work.");
         eventually(() -> assertThat(json(owner(), "settlement", "status", "--rpc=" + rpc)
@@ -151,8 +153,8 @@ final class ControlMachineLosses extends NetworkJourney {
                             "jsonpath={.metadata.annotations.statemesh\\.net/epoch}")
                     .succeeded();
             assertThat(Long.parseLong(nodeSet)).isGreaterThanOrEqualTo(epoch);
+            assertThat(setup.admin().ok("node", "list")).doesNotContain("jailed", "unelected");
         });
-        assertThat(setup.admin().ok("node", "list")).doesNotContain("jailed", "unelected");
         step("  A later period is settled, and both nodes are elected again.");
     }
 
@@ -188,16 +190,11 @@ final class ControlMachineLosses extends NetworkJourney {
     private void deployWithVolume() {
         String entry = "entry-" + entries.size();
         entries.add(entry);
-        String url = deployPage("diary", entry, "--no-wait");
-        eventually(() -> assertThat(request(url).succeeded()).isEqualTo(entry));
-        assertThat(exec(
-                                owner(),
-                                "diary",
-                                "echo " + entry
-                                        + " >>/data/entries; busybox sync /data/entries; busybox cat /data/entries")
-                        .succeeded()
-                        .lines())
-                .containsExactlyElementsOf(entries);
+        eventually(() -> deployPage("diary", entry, "--no-wait"));
+        eventually(() -> assertThat(request(diaryUrl).succeeded()).isEqualTo(entry));
+        String write = "cd /data; echo %1$s >%1$s; busybox sync %1$s .; busybox cat entry-*".formatted(entry);
+        eventually(() ->
+                assertThat(exec(owner(), "diary", write).succeeded().lines()).containsExactlyElementsOf(entries));
     }
 
     private Shell.Result request(String url, String... options) {
