@@ -64,6 +64,21 @@ class DebianScriptsTest {
     }
 
     @Test
+    void triggerRestartsContainerdOnlyAfterItsExecutableWasReplaced() throws Exception {
+        recording("bin/systemctl", "case $* in *containerd*) echo 7 ;; *) echo 0 ;; esac");
+        recording("usr/bin/containerd", "");
+        Path link = Files.createDirectories(machine.root.resolve("proc/7")).resolve("exe");
+        Files.createSymbolicLink(link, machine.root.resolve("usr/bin/containerd"));
+        assertThat(run("postinst", "triggered")).noneMatch(call -> call.startsWith(RESTART));
+
+        Files.delete(link);
+        Files.createSymbolicLink(link, machine.root.resolve("usr/bin/containerd (deleted)"));
+        assertThat(run("postinst", "triggered"))
+                .filteredOn(call -> call.startsWith(RESTART))
+                .containsExactly(RESTART + "statemesh-containerd.service");
+    }
+
+    @Test
     void failedMergeRestartsTheOldUnitsAndDoesNotFailTheInstallation() throws Exception {
         separateUnits();
         recording("usr/bin/statemesh", "exit 2");
@@ -97,7 +112,7 @@ class DebianScriptsTest {
 
         assertThat(run("postinst", "configure 1"))
                 .contains(RESTART + UNRELATED)
-                .noneMatch(call -> call.contains(SHARED));
+                .noneMatch(call -> call.contains("start") && call.contains(SHARED));
     }
 
     @Test
@@ -189,8 +204,8 @@ class DebianScriptsTest {
                 .replace("#FOLDERS#", Files.readString(PACKAGES.resolve("programs/folders.sh")));
         assertThat(text)
                 .as("paths that would not be moved")
-                .doesNotContainPattern("[ \"'=>(]/(?!(etc|run|usr|var)/|dev/null)\\w");
-        machine.program(script, text.replaceAll("(?<![\\w/}])/(?=(etc|run|usr|var)/)", machine.root + "/"));
+                .doesNotContainPattern("[ \"'=>(]/(?!(etc|proc|run|usr|var)/|dev/null)\\w");
+        machine.program(script, text.replaceAll("(?<![\\w/}])/(?=(etc|proc|run|usr|var)/)", machine.root + "/"));
         SystemProgram.Result result = machine.run(": > calls; ./" + script + " " + arguments);
 
         assertThat(result.succeeded()).as(result.output()).isTrue();
