@@ -7,10 +7,14 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Webhook;
 
 /** The webhooks of operators. Each is a Secret with the name of its node, and is valid only for the grant that set it. */
@@ -67,12 +71,11 @@ public record NodeWebhooks(KubernetesClient client) {
     public void setAlerted(String node, boolean isAlerted) {
         Secret secret = secret(node).get();
         if (secret != null) {
-            client.resource(secret.edit()
-                            .editMetadata()
-                            .addToLabels(ALERTED, Boolean.toString(isAlerted))
-                            .endMetadata()
-                            .build())
-                    .update();
+            client.resource(secret)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            Json.text(Map.of(
+                                    "metadata", Map.of("labels", Map.of(ALERTED, Boolean.toString(isAlerted))))));
         }
     }
 

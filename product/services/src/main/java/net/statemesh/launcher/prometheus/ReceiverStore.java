@@ -9,8 +9,12 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.SystemNames;
 import net.statemesh.machine.Json;
@@ -43,6 +47,7 @@ public record ReceiverStore(KubernetesClient client) {
         }
     }
 
+    /** Neither write has a precondition, because machines report at any time. Replacing the data discards their earlier reports. */
     public void set(AlertReceiver receiver) {
         ObjectMeta name = new ObjectMetaBuilder()
                 .withNamespace(SystemNames.NAMESPACE)
@@ -52,13 +57,12 @@ public record ReceiverStore(KubernetesClient client) {
                         .withMetadata(name)
                         .addToData(RECEIVER, Base64.getEncoder().encodeToString(Json.bytes(receiver)))
                         .build())
-                .createOr(existing -> existing.update());
-        client.resource(new ConfigMapBuilder()
-                        .withMetadata(name)
-                        .addToData(REVISION, receiver.revision())
-                        .addToData(RECEIVER, receiver.toString())
-                        .build())
-                .createOr(existing -> existing.update());
+                .forceConflicts()
+                .serverSideApply();
+        Map<String, String> data = Map.of(REVISION, receiver.revision(), RECEIVER, receiver.toString());
+        String replacement = Json.text(List.of(Map.of("op", "add", "path", "/data", "value", data)));
+        client.resource(new ConfigMapBuilder().withMetadata(name).withData(data).build())
+                .createOr(existing -> existing.patch(PatchContext.of(PatchType.JSON), replacement));
     }
 
     public void remove() {
