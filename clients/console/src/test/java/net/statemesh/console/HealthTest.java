@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,11 @@ class HealthTest {
         MachineReports.publish(
                 api, "one", "", List.of(Check.passing("component", "billing", "It runs.")), Instant.now());
         MachineReports.publish(
-                api, "one", "", List.of(Check.failing("component", "billing", "It hangs.", "Look.")), Instant.now());
+                api,
+                "one",
+                "",
+                List.of(Check.failing("component", "billing", "It hangs.", "Look.")),
+                Instant.now().plus(Duration.ofDays(1)));
 
         JsonNode report = administrator().get("/api/health").expect(200).json();
 

@@ -29,7 +29,7 @@ record SnapshotQuota(ZoneObjects objects, String project) {
 
     /** Explains why this volume cannot be created with this size, or grow to it. Empty if it can. */
     Optional<String> refusal(String id, long sizeBytes) {
-        return limitBytes(SystemNames.PROJECT_POLICIES).flatMap(limit -> {
+        return limitBytes(projectQuota()).flatMap(limit -> {
             List<Volume> volumes = objects.volumes(project);
             Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.allClaims(project), volumes);
             long claimed = 0;
@@ -55,6 +55,20 @@ record SnapshotQuota(ZoneObjects objects, String project) {
                             "volumes need %s, snapshots %s and deleted volumes %s, but the project's storage quota is %s. Delete a snapshot, run statemesh volumes delete NAME --purge, or ask the administrator for a larger quota"
                                     .formatted(text(claimed), text(snapshots), text(deleted), text(limit)));
         });
+    }
+
+    /** The cache may not have the quota of a new project yet. */
+    private Optional<ResourceQuota> projectQuota() {
+        return objects.quota(project, SystemNames.PROJECT_POLICIES)
+                .or(() -> objects
+                        .client
+                        .resourceQuotas()
+                        .inNamespace(project)
+                        .withField("metadata.name", SystemNames.PROJECT_POLICIES)
+                        .list()
+                        .getItems()
+                        .stream()
+                        .findFirst());
     }
 
     /** A volume exceeds its claim if its source or the minimum size is larger. Rounding to whole extents is free. */
@@ -97,8 +111,11 @@ record SnapshotQuota(ZoneObjects objects, String project) {
     }
 
     private Optional<Long> limitBytes(String quota) {
-        return objects.quota(project, quota)
-                .map(ResourceQuota::getSpec)
+        return limitBytes(objects.quota(project, quota));
+    }
+
+    private static Optional<Long> limitBytes(Optional<ResourceQuota> quota) {
+        return quota.map(ResourceQuota::getSpec)
                 .map(spec -> spec.getHard().get(STORAGE))
                 .map(Quantities::bytes);
     }

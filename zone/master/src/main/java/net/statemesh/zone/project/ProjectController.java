@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import net.statemesh.api.Finalizers;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
@@ -144,8 +145,11 @@ public final class ProjectController implements AutoCloseable {
         Project changed = copy(project);
         changed.getMetadata().setFinalizers(finalizers);
         if (present && isNew(project)) {
-            Map<String, String> settings = cache.settings().getStore().list().stream()
-                    .findFirst()
+            // The cache may not have a default that the administrator has just changed.
+            Map<String, String> settings = Optional.ofNullable(client.configMaps()
+                            .inNamespace(SystemNames.NAMESPACE)
+                            .withName(SystemNames.ZONE_CONFIG_MAP)
+                            .get())
                     .map(ConfigMap::getData)
                     .orElse(Map.of());
             changed.setSpec(DiskQuota.withDefaults(
