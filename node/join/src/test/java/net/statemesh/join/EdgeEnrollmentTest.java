@@ -62,7 +62,7 @@ class EdgeEnrollmentTest {
                         .edit()
                         .addToData(Map.of("addresses", "127.0.0.1", "controlMachines", "127.0.0.1"))
                         .build())
-                .create();
+                .update();
         edges = new EdgeMachines(zone.administrator, zone.now::get);
         client = new EnrollmentClient(zone.servers, zone.authority.certificate(), zone.now::get);
     }

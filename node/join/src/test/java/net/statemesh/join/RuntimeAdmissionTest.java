@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.RuntimeVersions;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
@@ -40,6 +41,12 @@ class RuntimeAdmissionTest {
                         name, NodeTerms.of(token, Instant.now().plusSeconds(3600), "", Map.of(), Allocatable.LARGEST));
             }
             ConfigMap settings = new ZoneSettings("prod", "example.test", 443, 80, "").toConfigMap();
+            zone.administrator.resource(settings).delete();
+            assertThatThrownBy(() -> enroll(zone, 1, OLD))
+                    .isInstanceOfSatisfying(
+                            StateMeshException.class,
+                            e -> assertThat(e.evidence().toString()).contains("settings are missing"));
+
             zone.administrator.resource(settings).create();
             assertThat(enroll(zone, 1, OLD)).isEqualTo("node-1");
 

@@ -26,6 +26,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
@@ -91,6 +92,9 @@ final class TestZone implements AutoCloseable {
                         .build())
                 .serverSideApply();
         GrantRoles.all().forEach(object -> administrator.resource(object).create());
+        administrator
+                .resource(new ZoneSettings("prod", "example.test", 443, 80, "").toConfigMap())
+                .create();
         nodes = new NodeAdministration(administrator, now::get);
         servers = List.of(serve(authority, GrantRoles.ENROLLMENT_GROUP), serve(authority, GrantRoles.ENROLLMENT_GROUP));
     }

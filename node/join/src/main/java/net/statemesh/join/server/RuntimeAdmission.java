@@ -36,7 +36,11 @@ final class RuntimeAdmission {
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)
                 .get();
-        return settings != null
-                && Boolean.TRUE.equals(ZoneSettings.from(settings).refuseVulnerableRuntimes());
+        if (settings == null) {
+            throw EnrollmentErrors.error(
+                    EnrollmentErrors.UNAVAILABLE,
+                    "the zone's settings are missing, so it cannot judge this machine's container runtime.");
+        }
+        return Boolean.TRUE.equals(ZoneSettings.from(settings).refuseVulnerableRuntimes());
     }
 }
