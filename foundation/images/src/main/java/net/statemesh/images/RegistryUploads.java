@@ -54,10 +54,8 @@ public final class RegistryUploads {
 
     /** Aborts the project's uploads. A file takes the place of their folder, so that issued tokens start no new ones. */
     public void block(String project) throws IOException {
+        abortAll(project);
         for (StoredRepository repository : storage.repositories(project)) {
-            for (Path upload : uploads(repository)) {
-                abort(project, upload);
-            }
             try {
                 if (!Files.isRegularFile(repository.uploads())) {
                     Files.deleteIfExists(repository.uploads());
@@ -65,6 +63,14 @@ public final class RegistryUploads {
                 }
             } catch (DirectoryNotEmptyException | FileAlreadyExistsException _) {
                 // An upload has just begun, and the next call aborts it.
+            }
+        }
+    }
+
+    public void abortAll(String project) throws IOException {
+        for (StoredRepository repository : storage.repositories(project)) {
+            for (Path upload : uploads(repository)) {
+                abort(project, upload);
             }
         }
     }

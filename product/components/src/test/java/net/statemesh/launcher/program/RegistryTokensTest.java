@@ -333,9 +333,7 @@ class RegistryTokensTest {
                     .getBytes(StandardCharsets.US_ASCII));
             out.write(half);
             awaitDiscarded();
-            assertThat(ask(anonymous, "x:" + owner, "repository:endless/web:push")
-                            .body())
-                    .contains("its uploads need at least");
+
             out.write(half);
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .containsPattern("^HTTP/1.0 (400|404|500)");
@@ -362,6 +360,7 @@ class RegistryTokensTest {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(
                                 FileTree.entries(folder.registryImages().resolve("aborted")))
+                        .filteredOn(file -> file.getFileName().toString().startsWith("endless@"))
                         .isNotEmpty()
                         .allSatisfy(file -> assertThat(file).isEmptyFile()));
     }

@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import net.statemesh.api.Quantities;
@@ -45,10 +47,12 @@ final class ImageQuotas {
 
     private record Aborted(long bytes, Instant at) {}
 
+    private record Use(long storedBytes, long pendingBytes) {}
+
     private final Path root;
     private final RegistryStorage storage;
     private final RegistryUploads uploads;
-    private final ApiClient api;
+    private final ToLongFunction<String> quotas;
     private final LongSupplier spareBytes;
     private final Clock clock;
     private final Map<String, Long> limits = new ConcurrentHashMap<>();
@@ -58,8 +62,12 @@ final class ImageQuotas {
 
     /** @param spareBytes the free space beyond the reserve, which may be negative */
     ImageQuotas(Path root, ApiClient api, LongSupplier spareBytes, Clock clock) {
+        this(root, project -> readLimit(api, project), spareBytes, clock);
+    }
+
+    ImageQuotas(Path root, ToLongFunction<String> quotas, LongSupplier spareBytes, Clock clock) {
         this.root = root;
-        this.api = api;
+        this.quotas = quotas;
         this.spareBytes = spareBytes;
         this.clock = clock;
         storage = new RegistryStorage(root);
@@ -68,10 +76,11 @@ final class ImageQuotas {
 
     /** Lets the project push, or returns why it cannot. */
     Optional<String> admit(String project) throws IOException {
-        long limit = readLimit(project);
+        long limit = quotas.applyAsLong(project);
         synchronized (this) {
             Aborted last = aborted.get(project);
-            Optional<String> refusal = refusal(project, limit, last == null ? 0 : last.bytes());
+            Optional<String> refusal =
+                    refusal(project, limit, measure(project, limit), last == null ? 0 : last.bytes());
             if (refusal.isEmpty()) {
                 aborted.remove(project);
                 uploads.unblock(project);
@@ -99,9 +108,15 @@ final class ImageQuotas {
         }
         for (String project : isFull ? storage.projects() : List.copyOf(active.keySet())) {
             try {
-                check(project, now);
-                if (isFull && active.containsKey(project)) {
-                    limits.put(project, readLimit(project));
+                if (uploads.pendingBytes(project, now) > 0) {
+                    active.put(project, now);
+                }
+                if (active.containsKey(project)) {
+                    requireLimit(project);
+                    check(project, now);
+                    if (isFull) {
+                        limits.put(project, quotas.applyAsLong(project));
+                    }
                 }
             } catch (IOException | StateMeshException e) {
                 LOG.log(Level.WARNING, "event=image-quota-not-checked project={0} cause={1}", new Object[] {project, e
@@ -112,14 +127,23 @@ final class ImageQuotas {
         return INTERVAL;
     }
 
-    private synchronized void check(String project, Instant now) throws IOException {
-        long pending = uploads.pendingBytes(project, now);
-        if (pending > 0) {
-            active.put(project, now);
+    /** An upload whose token this process has not issued continues only if the quota can be read. */
+    private void requireLimit(String project) throws IOException {
+        try {
+            if (!limits.containsKey(project)) {
+                limits.putIfAbsent(project, quotas.applyAsLong(project));
+            }
+        } catch (StateMeshException e) {
+            uploads.abortAll(project);
+            throw e;
         }
-        if (active.containsKey(project)
-                && refusal(project, limits.getOrDefault(project, Long.MAX_VALUE), 0)
-                        .isPresent()) {
+    }
+
+    private synchronized void check(String project, Instant now) throws IOException {
+        long limit = Objects.requireNonNull(limits.get(project));
+        Use use = measure(project, limit);
+        long pending = use.pendingBytes();
+        if (refusal(project, limit, use, 0).isPresent()) {
             if (pending > 0) {
                 aborted.put(project, new Aborted(pending, now));
                 LOG.info("event=image-upload-aborted project=" + project + " bytes=" + pending);
@@ -134,10 +158,16 @@ final class ImageQuotas {
         aborted.values().removeIf(last -> last.at().plus(REMEMBERED).isBefore(now));
     }
 
-    private Optional<String> refusal(String project, long limit, long abortedBytes) throws IOException {
-        long stored = limit == Long.MAX_VALUE ? 0 : storage.storedBytes(project);
-        // In this order, an upload that completes meanwhile does not count twice.
-        long uploaded = uploads.pendingBytes(project, clock.instant()) + abortedBytes;
+    /** In this order, an upload that completes meanwhile does not count twice. */
+    private Use measure(String project, long limit) throws IOException {
+        return new Use(
+                limit == Long.MAX_VALUE ? 0 : storage.storedBytes(project),
+                uploads.pendingBytes(project, clock.instant()));
+    }
+
+    private Optional<String> refusal(String project, long limit, Use use, long abortedBytes) {
+        long stored = use.storedBytes();
+        long uploaded = use.pendingBytes() + abortedBytes;
         if (stored + uploaded >= limit) {
             return Optional.of("Project '%s' has reached its image quota of %s: its images use %dMi%s."
                     .formatted(
@@ -154,7 +184,7 @@ final class ImageQuotas {
                         "The registry has no space for the image, because the rest of its disk is reserved for the zone.");
     }
 
-    private long readLimit(String project) {
+    private static long readLimit(ApiClient api, String project) {
         return api.find(ApiPaths.project(project))
                 .map(found -> found.at("/spec/quota/images"))
                 .filter(JsonNode::isValueNode)
