@@ -24,6 +24,7 @@ import net.statemesh.launcher.image.OnDemandImages;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.prometheus.ApplicationMetrics;
 import net.statemesh.launcher.prometheus.Prometheus;
+import net.statemesh.launcher.registry.DeletedUploads;
 import net.statemesh.launcher.registry.RegistryClearing;
 import net.statemesh.launcher.registry.RegistryTokens;
 import net.statemesh.launcher.role.KubeconfigAccess;
@@ -31,6 +32,7 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.role.RolePages;
+import net.statemesh.launcher.supervisor.ComponentRecord;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
@@ -64,6 +66,10 @@ final class MasterAssembly {
             InetSocketAddress tokens = new InetSocketAddress(reached.getAddress(), RegistryTokens.PORT);
             parts.keep(new RegistryTokens(folder, EmbeddedApi.IDENTITY, tokens, url, registry))
                     .serving(images);
+            parts.keep(DeletedUploads.start(() -> ComponentRecord.read(folder, "registry")
+                    .filter(ComponentRecord::isAlive)
+                    .map(ComponentRecord::pid)
+                    .orElse(0L)));
             KubernetesClient client = parts.keep(RoleClient.of(url, pki, MasterProgram.NAME));
             Master master =
                     start(parts, client, new MasterConfig(USER, EMBEDDED_CANDIDATE, reached).asOnlyScheduler(), images);
