@@ -7,6 +7,9 @@ public final class SystemNames {
     /** ConfigMap with the {@link ZoneSettings}. */
     public static final String ZONE_CONFIG_MAP = "zone";
 
+    /** The Lease in which edge machines report their health. */
+    public static final String EDGE_HEALTH = "edge-health";
+
     /** ConfigMap with the {@link net.statemesh.api.node.NodeSet}. Only the master writes it. */
     public static final String NODE_SET_CONFIG_MAP = "node-set";
     /** ConfigMap with a {@link net.statemesh.api.traffic.TrafficReport} of each router. */

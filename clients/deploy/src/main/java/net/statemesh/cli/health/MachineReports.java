@@ -26,7 +26,7 @@ public final class MachineReports {
     private static final String PREFIX = "health-";
     private static final String CHECKS = ApiGroup.GROUP + "/checks";
     private static final String RELEASE = ApiGroup.GROUP + "/product-digest";
-    private static final Duration MAX_AGE = Duration.ofSeconds(50);
+    static final Duration MAX_AGE = Duration.ofSeconds(50);
     private static final DateTimeFormatter MICRO_TIME =
             new DateTimeFormatterBuilder().appendInstant(6).toFormatter();
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -35,6 +36,7 @@ public final class HealthMonitor implements MeterBinder {
 
     private final Callable<List<Check>> observer;
     private final Consumer<List<Check>> publisher;
+    private final Predicate<Check> isStandby;
     private Set<String> failed = Set.of();
     private int earlyRounds;
     private List<Check> checks = List.of();
@@ -43,6 +45,12 @@ public final class HealthMonitor implements MeterBinder {
     private volatile long evaluatedAt = Instant.now().getEpochSecond();
 
     public HealthMonitor(Callable<List<Check>> observer, Consumer<List<Check>> publisher) {
+        this(observer, publisher, _ -> false);
+    }
+
+    /** Prometheus evaluates the alerts about a check that {@code isStandby}, but does not send them. */
+    public HealthMonitor(Callable<List<Check>> observer, Consumer<List<Check>> publisher, Predicate<Check> isStandby) {
+        this.isStandby = isStandby;
         this.observer = observer;
         this.publisher = publisher;
     }
@@ -84,7 +92,7 @@ public final class HealthMonitor implements MeterBinder {
             // Overwriting a row would remove it for a moment, so each row reads its current value.
             Map<Tags, Integer> next = latest.stream()
                     .collect(Collectors.toMap(
-                            HealthMonitor::tags, check -> check.verdict().value(), Math::max));
+                            this::tags, check -> check.verdict().value(), Math::max));
             values = next;
             gauge.register(next.keySet().stream()
                     .<MultiGauge.Row<?>>map(tags -> MultiGauge.Row.of(tags, () -> values.getOrDefault(tags, 0)))
@@ -92,8 +100,9 @@ public final class HealthMonitor implements MeterBinder {
         }
     }
 
-    private static Tags tags(Check check) {
-        return Tags.of("check", check.name(), "subject", check.subject());
+    private Tags tags(Check check) {
+        return Tags.of(
+                "check", check.name(), "subject", check.subject(), "standby", isStandby.test(check) ? "true" : "");
     }
 
     @Override

@@ -14,8 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.cli.health.Check;
 import net.statemesh.cli.health.Observations;
@@ -35,10 +37,16 @@ public final class Probes {
 
     private final Observations observations = new Observations();
     private final String logsCommand;
+    private final int timeoutMillis;
 
     /** @param logsCommand prints a log when the component's name is appended */
     public Probes(String logsCommand) {
+        this(logsCommand, TIMEOUT_MILLIS);
+    }
+
+    Probes(String logsCommand, int timeoutMillis) {
         this.logsCommand = logsCommand;
+        this.timeoutMillis = timeoutMillis;
     }
 
     /** Checks the process, and then asks for a {@code problem}, which only warns while the component {@code isStarting} */
@@ -66,7 +74,7 @@ public final class Probes {
 
     /** Returns a problem unless the URL responds, with any status. */
     public static Optional<String> unlessResponding(URI url) {
-        try (HttpCall call = call(url)) {
+        try (HttpCall call = new HttpCall(url, TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {
             call.status();
             return Optional.empty();
         } catch (IOException e) {
@@ -84,7 +92,7 @@ public final class Probes {
                 "",
                 MachineRules.CHAIN_REMEDY,
                 () -> urls.stream()
-                        .flatMap(url -> latestBlock(url, networkFile, TIMEOUT_MILLIS / urls.size()).stream())
+                        .flatMap(url -> latestBlock(url, networkFile, timeoutMillis / urls.size()).stream())
                         .findFirst()
                         .orElseGet(() -> Check.failing(
                                 "chain", "", "No chain node returns its latest block.", MachineRules.CHAIN_REMEDY)));
@@ -118,7 +126,7 @@ public final class Probes {
     public void billing(URI status, List<String> addresses) {
         String remedy = readLog("billing");
         observations.many("billing", "", remedy, () -> {
-            try (HttpCall call = call(status.resolve(AccountingProgress.PATH))) {
+            try (HttpCall call = new HttpCall(status.resolve(AccountingProgress.PATH), timeoutMillis, timeoutMillis)) {
                 if (call.status() != HttpURLConnection.HTTP_NOT_FOUND) {
                     return MachineRules.billing(
                             Json.tolerant().readValue(call.body(MAX_BYTES), AccountingProgress.class), remedy);
@@ -164,6 +172,37 @@ public final class Probes {
                         reserve.applyAsLong(folder.toFile().getTotalSpace())));
     }
 
+    /** Warns about the interfaces that lack their XDP filter. The router serves without it. */
+    public void filter(Callable<List<String>> unfiltered) {
+        String remedy = readLog("shield");
+        observations.one("filter", "", remedy, () -> {
+            try {
+                List<String> names = unfiltered.call();
+                return names.isEmpty()
+                        ? Check.passing("filter", "", "No XDP filter is missing.")
+                        : Check.warning(
+                                "filter",
+                                "",
+                                "The router runs without the XDP filter on " + String.join(", ", names) + ".",
+                                remedy);
+            } catch (IOException | StateMeshException e) {
+                return Check.warning("filter", "", "The XDP filter cannot be attached: " + e.getMessage(), remedy);
+            }
+        });
+    }
+
+    /** Judges by the pending and firing {@code alerts} of Prometheus whether this machine delivers them. */
+    public void delivery(Callable<List<JsonNode>> alerts) {
+        String remedy = readLog("alertmanager");
+        observations.one(AlertStandby.CHECK, "", remedy, () -> {
+            try {
+                return AlertStandby.delivery(alerts.call(), remedy);
+            } catch (IOException _) {
+                return AlertStandby.delivery(List.of(), readLog("prometheus"));
+            }
+        });
+    }
+
     public List<Check> await(String machine, Duration timeout) {
         return observations.await(timeout).stream()
                 .map(check -> check.on(machine))
@@ -172,9 +211,5 @@ public final class Probes {
 
     private String readLog(String component) {
         return "Run '" + logsCommand + " " + component + "'.";
-    }
-
-    private static HttpCall call(URI url) throws IOException {
-        return new HttpCall(url, TIMEOUT_MILLIS, TIMEOUT_MILLIS);
     }
 }

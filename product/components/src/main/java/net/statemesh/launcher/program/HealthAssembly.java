@@ -6,11 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.health.Check;
+import net.statemesh.cli.health.EdgeReports;
 import net.statemesh.cli.health.HealthReport;
 import net.statemesh.cli.health.MachineReports;
 import net.statemesh.daemon.Daemon;
@@ -20,6 +23,7 @@ import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.health.AlertStandby;
 import net.statemesh.launcher.health.HealthMonitor;
 import net.statemesh.launcher.health.ServicesCondition;
 import net.statemesh.launcher.role.RolePages;
@@ -62,6 +66,17 @@ final class HealthAssembly {
                 .start(HealthMonitor.INTERVAL);
     }
 
+    static Daemon onEdgeMachine(EdgeMachine machine) {
+        MachineObserver observer = new MachineObserver(TIMEOUT);
+        return new HealthMonitor(() -> observer.otherMachine(false).checks(), checks -> {
+                    try (ApiClient api =
+                            new ApiClient(Kubeconfig.read(machine.paths().node().kubeconfig()), TIMEOUT)) {
+                        EdgeReports.publish(api, machine.profile().address(), checks, Instant.now());
+                    }
+                })
+                .start(HealthMonitor.INTERVAL);
+    }
+
     /** A machine exports its own checks and those of the whole zone, and publishes only its own. */
     private static Parts start(
             MachineObserver observer,
@@ -72,10 +87,16 @@ final class HealthAssembly {
             Duration delay)
             throws IOException {
         String release = Product.running().version();
+        AtomicReference<Set<String>> standby = new AtomicReference<>(Set.of());
         HealthMonitor monitor = new HealthMonitor(
-                () -> observedOn(Set.of(machine, ""), report.call().checks()),
+                () -> {
+                    List<Check> all = report.call().checks();
+                    standby.set(AlertStandby.leftToOthers(machine, all));
+                    return observedOn(Set.of(machine, ""), all);
+                },
                 checks -> MachineReports.publish(
-                        observer.api(folder), machine, release, observedOn(Set.of(machine), checks), Instant.now()));
+                        observer.api(folder), machine, release, observedOn(Set.of(machine), checks), Instant.now()),
+                check -> Objects.requireNonNull(standby.get()).contains(check.title()));
         Parts parts = RolePages.serve(RolePages.onLoopback(port), Map.of(), monitor);
         parts.keep(observer);
         parts.keep(monitor.start(delay));

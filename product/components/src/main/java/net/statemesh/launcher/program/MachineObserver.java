@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -37,9 +38,12 @@ import net.statemesh.launcher.health.Probes;
 import net.statemesh.launcher.host.ServiceProcesses;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.prometheus.Alertmanager;
+import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.supervisor.ComponentRecord;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 import net.statemesh.machine.DiskReserve;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Says which health checks run on each kind of machine. Commands and monitors both use it. */
@@ -129,6 +133,10 @@ public final class MachineObserver implements AutoCloseable {
                 certificates(folder, components.stream().flatMap(each -> each.identities().stream())),
                 "zone-maintenance");
         probes.disk(folder.root(), DiskReserve::ofControlMachine);
+        checkFilter(probes, pids);
+        if (pids.containsKey(Alertmanager.NAME)) {
+            probes.delivery(new Prometheus(folder)::alerts);
+        }
         return report(
                 machine.settings().name(),
                 machine.name(),
@@ -167,7 +175,8 @@ public final class MachineObserver implements AutoCloseable {
         if (state.isPresent()) {
             probes.certificates(List.of(node.clientCertificate()), isNode ? NODE_SERVICE : EdgeMachine.SERVICE);
         }
-        probes.disk(NodePaths.MACHINE.data(), _ -> DiskReserve.MIN_BYTES);
+        probes.disk(NodePaths.MACHINE.data(), reserveOf(node));
+        checkFilter(probes, pids);
         Observations zone = new Observations();
         if (isNode && asksZone) {
             zone.many(
@@ -178,6 +187,27 @@ public final class MachineObserver implements AutoCloseable {
                             api(Kubeconfig.read(node.kubeconfig())).get(ApiPaths.node(name))));
         }
         return report(state.map(each -> each.zone().name()).orElse(""), name, probes, zone);
+    }
+
+    /** A machine without a kubelet stores nothing for customers. */
+    static LongUnaryOperator reserveOf(NodeFolder node) throws IOException {
+        Path kubelet = node.path().resolve("kubelet.json");
+        if (Files.notExists(kubelet)) {
+            return _ -> DiskReserve.MIN_BYTES;
+        }
+        boolean sharesKernel = !Json.treeOrMissing(Files.readAllBytes(kubelet))
+                .path("cgroupRoot")
+                .asText()
+                .isEmpty();
+        return diskBytes -> DiskReserve.ofNode(diskBytes, sharesKernel);
+    }
+
+    private static void checkFilter(Probes probes, Map<String, Long> pids) {
+        if (pids.containsKey(ShieldProgram.NAME)) {
+            probes.filter(() -> MachineShield.installed()
+                    .orElseThrow(() -> new IOException("its service is not installed"))
+                    .unfiltered());
+        }
     }
 
     private HealthReport report(String zone, String machine, Probes probes, Callable<List<Check>> fromApi) {

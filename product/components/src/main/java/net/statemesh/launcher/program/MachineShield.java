@@ -102,6 +102,17 @@ public final class MachineShield {
         }
     }
 
+    /** Returns the interfaces that should have a filter, but have none. */
+    List<String> unfiltered() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String name : enabled().keySet()) {
+            if (!new OuterInterface(name).isShielded()) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
     void detach() throws IOException {
         for (String name : enabled().keySet()) {
             try {

@@ -65,7 +65,7 @@ final class ShieldProgram implements Program {
                 .sharing(SharedProcess.MACHINE));
     }
 
-    /** A machine that cannot have the filter still serves, so a failure is only logged. */
+    /** A machine that cannot have the filter still serves, so a failure is logged, and a health check warns. */
     private static void run(RoleOptions options) throws IOException, InterruptedException {
         MachineShield shield = new MachineShield(options);
         try (RoleLife life = new RoleLife()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.cli.client.ClientErrors;
@@ -53,7 +55,7 @@ class MachineHealthTest {
             new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid())
                     .start()
                     .waitFor();
-            await().until(() -> check(processes).fails());
+            await().atMost(TIMEOUT).until(() -> check(processes).fails());
             assertThat(check(processes).line()).contains("component etcd on one", "kill -CONT " + process.pid());
             assertThat(commands).hasSize(1);
 
@@ -65,7 +67,7 @@ class MachineHealthTest {
     }
 
     private static Check check(ServiceProcesses processes) throws IOException {
-        Probes probes = new Probes("logs");
+        Probes probes = new Probes("logs", (int) TIMEOUT.toMillis());
         processes.pids().forEach((name, pid) -> probes.component(name, pid, false, Optional::empty));
         return probes.await("one", TIMEOUT).getFirst();
     }
@@ -75,7 +77,10 @@ class MachineHealthTest {
     void servicesThatRespondAreJudgedByTheirResults(
             int behindSeconds, String problem, Verdict verdict, @TempDir Path root) throws IOException {
         String block = "{\"result\": {\"number\": \"0x10\", \"timestamp\": \"0x%x\"}}"
-                .formatted(Instant.now().getEpochSecond() - behindSeconds);
+                .formatted(
+                        behindSeconds == 0
+                                ? Instant.now().plus(Duration.ofDays(1)).getEpochSecond()
+                                : 0);
         String progress = Json.text(new AccountingProgress(behindSeconds, "", behindSeconds, problem));
         HttpServer server = HttpServer.create(RolePages.onLoopback(0), 0);
         Map.of("/rpc", block, AccountingProgress.PATH, progress)
@@ -88,7 +93,7 @@ class MachineHealthTest {
         server.start();
         try {
             String url = "http://127.0.0.1:" + server.getAddress().getPort();
-            Probes probes = new Probes("logs");
+            Probes probes = new Probes("logs", (int) TIMEOUT.toMillis());
             probes.chain(List.of(url + "/broken", url + "/rpc"), root.resolve("network.json"));
             probes.billing(URI.create(url), List.of());
             assertThat(probes.await("", TIMEOUT))
@@ -104,7 +109,7 @@ class MachineHealthTest {
         try (StatusPages standby =
                 StatusPages.start(RolePages.onLoopback(0), Map.of("/readyz", () -> Page.verdict(true, "")))) {
             String address = "127.0.0.1:" + standby.address().getPort();
-            Probes probes = new Probes("logs");
+            Probes probes = new Probes("logs", (int) TIMEOUT.toMillis());
             probes.billing(URI.create("http://" + address), List.of(address));
             probes.billing(URI.create("http://" + address), List.of());
             assertThat(probes.await("", TIMEOUT)).map(Check::cause).containsExactly("Billing is active on no machine.");
@@ -141,7 +146,7 @@ class MachineHealthTest {
         HealthMonitor monitor = new HealthMonitor(() -> checks, _ -> {
             throw new StateMeshException(ClientErrors.UNREACHABLE, "The API is down.");
         });
-        String series = "statemesh_health_check{check=\"node\",subject=\"a\"} ";
+        String series = "statemesh_health_check{check=\"node\",standby=\"\",subject=\"a\"} ";
         try (Metrics metrics = new Metrics(monitor)) {
             assertThat(monitor.round()).isLessThan(HealthMonitor.INTERVAL);
             assertThat(metrics.text()).contains(series + "1", "\nstatemesh_health_evaluated_timestamp_seconds ");
@@ -152,5 +157,49 @@ class MachineHealthTest {
             assertThat(monitor.round()).isEqualTo(HealthMonitor.INTERVAL);
             assertThat(metrics.text()).doesNotContain(series);
         }
+    }
+
+    @Test
+    void missingFilterIsNamedButOnlyWarns() {
+        Probes probes = new Probes("logs");
+        probes.filter(List::of);
+        probes.filter(() -> List.of("eth0"));
+        probes.filter(() -> {
+            throw new IOException("no interface");
+        });
+
+        List<Check> checks = probes.await("", TIMEOUT);
+
+        assertThat(checks).map(Check::verdict).containsExactly(Verdict.PASSING, Verdict.WARNING, Verdict.WARNING);
+        assertThat(checks.get(1).line()).contains("without the XDP filter on eth0", "logs shield");
+    }
+
+    @Test
+    void firstMachineThatDeliversAlertsAboutTheZone() {
+        List<Check> all = new ArrayList<>(List.of(
+                Check.failing("node", "n", "", ""),
+                Check.failing("disk", "", "", "").on("c"),
+                Check.passing("chain", "", "").on("b"),
+                Check.failing("chain", "", "", "").on("c"),
+                delivery("Watchdog", "AlertDeliveryFailing").on("a"),
+                delivery("Watchdog").on("b"),
+                delivery("Watchdog").on("c")));
+
+        assertThat(AlertStandby.leftToOthers("b", all)).isEmpty();
+        assertThat(AlertStandby.leftToOthers("c", all)).contains("node n").doesNotContain("disk on c", "chain on c");
+
+        all.set(2, Check.failing("chain", "", "", "").on("b"));
+        assertThat(AlertStandby.leftToOthers("c", all)).contains("chain on c");
+
+        all.add(Check.failing("component", "alertmanager", "", "").on("b"));
+        assertThat(AlertStandby.leftToOthers("c", all)).isEmpty();
+    }
+
+    private static Check delivery(String... alerts) {
+        return AlertStandby.delivery(
+                Stream.of(alerts)
+                        .<JsonNode>map(name -> Json.tree(Map.of("labels", Map.of("alertname", name))))
+                        .toList(),
+                "");
     }
 }

@@ -69,8 +69,9 @@ class AlertChainTest {
                 _ -> Response.text(
                         200, "text/plain", """
                 statemesh_health_check{check="component",subject="etcd"} 2
-                statemesh_health_check{check="node",subject="node-1"} 2
+                statemesh_health_check{check="node",standby="",subject="node-1"} 2
                 statemesh_health_check{check="disk",subject=""} 0
+                statemesh_health_check{check="node",standby="true",subject="node-2"} 2
                 statemesh_health_evaluated_timestamp_seconds %d
                 """.formatted(Instant.now().getEpochSecond())));
         rules = new AlertRules("z", "control-1", zone.http.address().getPort());

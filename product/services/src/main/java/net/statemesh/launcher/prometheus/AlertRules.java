@@ -34,7 +34,7 @@ public record AlertRules(String zone, String machine, int healthPort) {
                     tls_config: &tls {ca_file: alerts-ca.crt, cert_file: alerts.crt, key_file: alerts.key}
                     file_sd_configs: &targets [{files: [%s], refresh_interval: 1m}]
                 alerting:
-                  alert_relabel_configs: [{action: labeldrop, regex: job|instance}]
+                  alert_relabel_configs: [{action: drop, source_labels: [standby], regex: 'true'}, {action: labeldrop, regex: job|instance}]
                   alertmanagers: [{scheme: https, tls_config: *tls, file_sd_configs: *targets}]
                 rule_files: [%s]
                 global:
