@@ -74,6 +74,11 @@ public final class Webhook {
 
     /** Returns the status. It follows no redirect, and reads no body. */
     public int post(String json) throws IOException, InterruptedException {
+        return postUnchecked(uri, json);
+    }
+
+    /** Like {@link #post}, for a URL that this machine's own operator has named. */
+    public static int postUnchecked(URI uri, String json) throws IOException, InterruptedException {
         try (BoundedHttpClient http = new BoundedHttpClient(options -> options.connectTimeout(TIMEOUT))) {
             HttpResponse<InputStream> response = http.streaming()
                     .send(

@@ -2,24 +2,20 @@
 package net.statemesh.payments.watch;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import net.statemesh.machine.BoundedHttpClient;
+import net.statemesh.machine.Webhook;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Json;
 
 /** Reports each alert once for as long as it lasts. A webhook call that fails is repeated at the next report. One thread calls it. */
 public final class AlertDelivery {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private static final int MAX_QUEUED = 100;
 
     private final String subject;
@@ -69,20 +65,12 @@ public final class AlertDelivery {
                 .put("text", alert.text())
                 .toString();
         String outcome = "an interruption";
-        try (BoundedHttpClient http = new BoundedHttpClient(options -> options.connectTimeout(TIMEOUT))) {
-            HttpResponse<InputStream> response = http.streaming()
-                    .send(
-                            HttpRequest.newBuilder(webhook)
-                                    .timeout(TIMEOUT)
-                                    .header("Content-Type", "application/json")
-                                    .POST(HttpRequest.BodyPublishers.ofString(body))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofInputStream());
-            response.body().close();
-            if (response.statusCode() / 100 == 2) {
+        try {
+            int status = Webhook.postUnchecked(webhook, body);
+            if (status / 100 == 2) {
                 return true;
             }
-            outcome = "the status " + response.statusCode();
+            outcome = "the status " + status;
         } catch (IOException e) {
             outcome = e.getClass().getSimpleName();
         } catch (InterruptedException _) {

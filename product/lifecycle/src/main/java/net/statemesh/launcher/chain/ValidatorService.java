@@ -5,29 +5,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.host.PackagedUnit;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.program.ValidatorProgram;
 
 /** The service of a chain node: the package's unit, or a service of StateMesh's supervisor on a machine without systemd. */
 final class ValidatorService {
     static final Path CONFIG = Path.of("/etc/statemesh/validator.json");
-    private static final String UNIT = "statemesh-validator";
+    private static final PackagedUnit UNIT = new PackagedUnit("statemesh-validator");
     private static final int LOG_LINES = 12;
 
     private ValidatorService() {}
 
     static void requireInstalled() {
-        if (Host.hasSystemd()
-                && !Command.attempt(List.of("systemctl", "cat", UNIT)).succeeded()) {
+        if (Host.hasSystemd() && !UNIT.isInstalled()) {
             throw SharedNetwork.refused(
-                    "This machine does not have the unit " + UNIT + ".service.",
+                    "This machine does not have the unit " + UNIT.name() + ".service.",
                     "install the StateMesh package, which './build deb' builds");
         }
     }
 
     static void stop() throws IOException {
         if (Host.hasSystemd()) {
-            Command.run(List.of("systemctl", "stop", UNIT));
+            UNIT.stop();
         } else {
             Host.services().stop(ValidatorProgram.NAME);
         }
@@ -40,9 +40,9 @@ final class ValidatorService {
                     "--recursive",
                     "--no-dereference",
                     "--from=root",
-                    UNIT + ":",
+                    UNIT.name() + ":",
                     ValidatorProgram.FOLDER + "/"));
-            Command.run(List.of("systemctl", "enable", "--now", UNIT));
+            Command.run(UNIT.startCommand());
         } else {
             Host.services()
                     .start(List.of(Host.product(
@@ -55,11 +55,6 @@ final class ValidatorService {
     }
 
     static List<String> log() throws IOException {
-        return Host.hasSystemd()
-                ? Command.attempt(List.of("journalctl", "--unit=" + UNIT, "--output=cat", "--lines=" + LOG_LINES))
-                        .output()
-                        .lines()
-                        .toList()
-                : Host.services().log(ValidatorProgram.NAME, LOG_LINES);
+        return Host.hasSystemd() ? UNIT.log(LOG_LINES) : Host.services().log(ValidatorProgram.NAME, LOG_LINES);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.launcher.host.PackagedUnit;
 import net.statemesh.launcher.process.Command;
 
 /** The services of the package that make a node. */
@@ -39,7 +40,7 @@ enum Unit implements TowerUnit {
             stop();
             files.forEach(write);
         }
-        Command.Result started = Command.attempt(List.of("systemctl", "enable", "--now", service()));
+        Command.Result started = Command.attempt(unit().startCommand());
         if (!started.succeeded()) {
             throw failure(
                     "does not start: " + started.output().lines().findFirst().orElse(""));
@@ -48,7 +49,7 @@ enum Unit implements TowerUnit {
 
     @Override
     public void stop() {
-        Command.run(List.of("systemctl", "stop", service()));
+        unit().stop();
     }
 
     /** Fails with its last words when it keeps ending: waiting for it would be of no use. */
@@ -82,13 +83,15 @@ enum Unit implements TowerUnit {
     }
 
     private StateMeshException failure(String how) {
-        String log = Command.attempt(
-                        List.of("journalctl", "--unit=" + service(), "--output=cat", "--lines=" + LOG_LINES))
-                .output();
+
         return new StateMeshException(
                 JoinErrors.UNIT_FAILS,
                 service() + " " + how,
-                log.lines().toList(),
+                unit().log(LOG_LINES),
                 List.of(logCommand(), "then run the same command again"));
+    }
+
+    private PackagedUnit unit() {
+        return new PackagedUnit(service());
     }
 }
