@@ -25,7 +25,9 @@ abstract class HugeObject extends ZoneSubject<EmbeddedZone> {
         assertTooLarge();
         assertTooLarge("-H", "Transfer-Encoding: chunked");
         assertThat(configMaps()).isEqualTo(before);
-        zone.admin().ok("status");
+        // Other tests share the zone, and their volumes and nodes count for the exit code.
+        assertThat(zone.admin().statemesh("status").out())
+                .contains("The API server responds.", "A master leads the zone.");
     }
 
     private String configMaps() {

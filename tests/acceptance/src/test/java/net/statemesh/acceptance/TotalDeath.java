@@ -41,7 +41,9 @@ abstract class TotalDeath extends ZoneSubject<EmbeddedZone> {
         zone.up();
         assertThat(zone.pid("supervisor")).isNotEqualTo(supervisor);
         assertThat(zone.pid("master")).isEqualTo(master);
-        assertThat(zone.admin().statemesh("status").exitCode()).isZero();
+        // Volumes and elections may still be recovering from an earlier test.
+        await().untilAsserted(() ->
+                assertThat(zone.admin().statemesh("status").exitCode()).isZero());
     }
 
     @Test

@@ -171,8 +171,8 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
                     .contains("NoSuchBucket");
             withKeys(KEY, "words", "backup", "diary-data", "--to", url).succeeded();
             assertThat(zone.kubectl("get", "volumes", "-o", "json").succeeded()).containsPattern("\"provenAt\": \"2");
-            if (zone instanceof EmbeddedZone) { // a cluster has no `status`
-                assertThat(zone.admin().ok("status")).contains("default/diary-data", "backup verified 2");
+            if (zone instanceof EmbeddedZone) { // Only a local zone lists its volumes.
+                assertThat(zone.admin().statemesh("status").out()).contains("default/diary-data", "backup verified 2");
             }
             delete("diary");
             ok("volumes", "delete", "diary-data", "--purge", "--yes");
