@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import net.statemesh.launcher.folder.ZoneFolder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class AlertRulesTest {
     @Test
@@ -35,19 +32,6 @@ class AlertRulesTest {
                 .map(line -> line.substring(3))
                 .containsExactlyInAnyOrderElementsOf(names);
         assertThat(root.resolve("product/packages/deb")).content().contains("runbook");
-    }
-
-    @Test
-    @Tag("acceptance")
-    void promtoolPassesTheCases(@TempDir Path folder) throws Exception {
-        new Prometheus(new ZoneFolder(folder)).enableIfAvailable(true, _ -> {});
-        Files.writeString(folder.resolve(AlertRules.FILE), AlertRules.text());
-        Path cases = Files.writeString(folder.resolve("cases.yml"), cases());
-        Process promtool = new ProcessBuilder("promtool", "test", "rules", cases.toString())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(new String(promtool.getInputStream().readAllBytes(), UTF_8)).contains("SUCCESS");
-        assertThat(promtool.waitFor()).isZero();
     }
 
     private static String cases() throws IOException {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-rule_files: [rules.yml]
+rule_files: [../../../../../../main/resources/net/statemesh/launcher/prometheus/rules.yml]
 evaluation_interval: 10s
 tests:
   # A short failure and an old runtime raise nothing.
