@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.cli.health.Check;
+import net.statemesh.cluster.upstream.ControlVersions;
 
 /** Judges what {@link Probes} has observed. Pure. */
 final class MachineRules {
+    static final String SUPPORT_REMEDY = "Run 'statemesh zone upgrade --binaries DIR' with the next minor version.";
     static final String CHAIN_REMEDY = "Run 'statemesh chain status', and start the validators that are down.";
 
     private static final Duration MAX_BLOCK_DELAY = Duration.ofSeconds(40);
@@ -65,6 +67,13 @@ final class MachineRules {
                 : Check.failing("certificates", "", result, remedy)
                         .toleratedIf(
                                 left.compareTo(lifetime.dividedBy(30)) > 0 || left.compareTo(EARLIEST_FAILURE) > 0);
+    }
+
+    static Check support(ControlVersions versions, Instant now) {
+        List<String> ended = versions.pastEndOfLife(now);
+        return ended.isEmpty()
+                ? Check.passing("support", "", "No known end of life has passed for " + versions + ".")
+                : Check.warning("support", "", String.join(" ", ended), SUPPORT_REMEDY);
     }
 
     /** Fails below the reserve, and warns below one and a half times as much. */

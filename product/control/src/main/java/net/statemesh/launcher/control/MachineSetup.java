@@ -135,6 +135,7 @@ public record MachineSetup(ControlPlane plane, Optional<Path> source, boolean ma
         ControlVersions versions = ControlVersions.in(binaries);
         versions.requireSupported();
         earlier.ifPresent(versions::requireSuccessorOf);
+        versions.warnings(plane.clock().instant()).forEach(line -> progress.doing("executables", "warning: " + line));
         progress.done("executables", versions.toString());
         Host.requirePackages(
                 plane.components(machine).stream()

@@ -38,9 +38,9 @@ groups:
         annotations:
           summary: The check {{ $labels.check }} fails{{ with $labels.subject }} for {{ . }}{{ end }}.
           runbook_url: file:///usr/share/doc/statemesh/runbook.md#checkfailing
-      # Only a node's operator can upgrade its runtime.
+      # Only a node's operator can upgrade its runtime, and an end of life lasts for months.
       - alert: CheckWarning
-        expr: statemesh_health_check{check!="runtime"} == 1
+        expr: statemesh_health_check{check!~"runtime|support"} == 1
         for: 1h
         labels: {severity: warning}
         annotations:

@@ -8,19 +8,19 @@ import java.util.List;
 public final class PinnedReleases {
     private static final String KUBERNETES = "https://dl.k8s.io/release/v1.34.10/bin/linux/amd64/";
     private static final String ETCD =
-            "https://github.com/etcd-io/etcd/releases/download/v3.5.29/etcd-v3.5.29-linux-amd64.tar.gz";
+            "https://github.com/etcd-io/etcd/releases/download/v3.5.33/etcd-v3.5.33-linux-amd64.tar.gz";
     private static final String RUNC = "https://github.com/opencontainers/runc/releases/download/v1.4.3/runc.amd64";
     private static final String CONTAINERD =
             "https://github.com/containerd/containerd/releases/download/v2.3.4/containerd-2.3.4-linux-amd64.tar.gz";
 
     /**
-     * Kubernetes publishes each checksum at the file's URL plus {@code .sha256}, and etcd in the release's
-     * {@code SHA256SUMS}. Those of runc and containerd are from Kubespray's list.
+     * Kubernetes publishes each checksum at the file's URL plus {@code .sha256}.
+     * Those of etcd, runc and containerd are from Kubespray's list.
      */
     static final List<Artifact> ARTIFACTS = List.of(
             new Artifact(
                     URI.create(ETCD),
-                    "7692f812db0bfeee3a731c45046864cf729e552bad82ce7cb5b507053d033267",
+                    "5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95",
                     List.of("etcd", "etcdctl", "etcdutl")),
             new Artifact(
                     URI.create(RUNC),
