@@ -9,10 +9,14 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.unix.UnixChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,12 +35,20 @@ final class Listeners {
 
     private final EventLoopGroup group;
     private final Class<? extends ServerChannel> type;
+    private final boolean sharesPorts;
     private final List<Channel> open = new ArrayList<>();
     private final List<DatagramListener> datagrams = new CopyOnWriteArrayList<>();
 
-    Listeners(EventLoopGroup group, Class<? extends ServerChannel> type) {
+    Listeners(EventLoopGroup group, Class<? extends ServerChannel> type, boolean sharesPorts) {
         this.group = group;
         this.type = type;
+        this.sharesPorts = sharesPorts;
+    }
+
+    ChannelOption<Boolean> reusePort() {
+        return AbstractNioChannel.class.isAssignableFrom(type)
+                ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT)
+                : UnixChannelOption.SO_REUSEPORT;
     }
 
     /** Starts to bind a TCP listener, which the caller must close. Any thread may call it. */
@@ -46,6 +58,7 @@ final class Listeners {
                 .channel(type)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .option(reusePort(), sharesPorts)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(initializer)
@@ -78,10 +91,11 @@ final class Listeners {
     }
 
     /** Fails early with the same errors as {@link #open}, without accepting clients. */
-    static void requireFree(InetSocketAddress address) {
+    void requireFree(InetSocketAddress address) {
         // Bind without listening, because a client that connected now would be reset.
         try (Socket probe = new Socket()) {
             probe.setReuseAddress(true);
+            probe.setOption(StandardSocketOptions.SO_REUSEPORT, sharesPorts);
             probe.bind(address);
         } catch (IOException e) {
             throw failure(address, e);

@@ -62,7 +62,7 @@ final class ProtocolListeners {
         Stream.of(config.httpsListen(), config.httpListen(), config.plainListen(), config.dnsListen())
                 .flatMap(List::stream)
                 .map(RouterConfig::address)
-                .forEach(Listeners::requireFree);
+                .forEach(listeners::requireFree);
     }
 
     PortListeners<?> serveTcpPorts(LiveRoutes routes, InetAddress address) {
@@ -113,6 +113,7 @@ final class ProtocolListeners {
                     () -> new Bootstrap()
                             .group(group)
                             .channel(environment.natives().datagramType())
+                            .option(listeners.reusePort(), environment.sharesPorts())
                             .handler(server.overUdp()));
         }
     }

@@ -113,7 +113,7 @@ public final class Router implements AutoCloseable {
         InetAddress address =
                 RouterConfig.address(config.httpsListen().getFirst()).getAddress();
         udpPorts = new UdpPorts(regularLoops(), natives.datagramType(), address, routes);
-        listeners = new Listeners(group, natives.frontType());
+        listeners = new Listeners(group, natives.frontType(), environment.sharesPorts());
         protocols = new ProtocolListeners(config, environment, listeners, loops);
         tcpPorts = protocols.serveTcpPorts(routes, address);
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
@@ -156,12 +156,16 @@ public final class Router implements AutoCloseable {
 
     /** Starts a router. Nothing stays open if this fails. */
     public static Router start(RouterConfig config) {
-        return start(config, RouterEnvironment.real());
+        return start(config, RouterEnvironment.real(false));
     }
 
-    /** Starts a router that does not have the key of the public CA. */
-    public static Router start(RouterConfig config, RouterAuthority authority) {
-        return start(config, RouterEnvironment.real(), authority);
+    /**
+     * Starts a router whose TCP and DNS ports a second router of the same user may also open, so that one can replace
+     * the other. Without {@code authority}, it signs certificates itself.
+     */
+    public static Router startSharingPorts(RouterConfig config, @Nullable RouterAuthority authority) {
+        RouterEnvironment environment = RouterEnvironment.real(true);
+        return start(config, environment, authority == null ? config.localAuthority(environment) : authority);
     }
 
     static Router start(RouterConfig config, RouterEnvironment environment) {
@@ -370,7 +374,8 @@ public final class Router implements AutoCloseable {
     }
 
     private void endRequests() {
-        loops.values().forEach(loop -> loop.eventLoop().execute(loop::stop));
+        loops.values()
+                .forEach(loop -> loop.eventLoop().execute(environment.sharesPorts() ? loop::handOver : loop::stop));
         for (RouterLoop loop : loops.values()) {
             for (int waited = 0; waited < CLOSE_GRACE_MILLIS; waited += CLOSE_POLL_MILLIS) {
                 int busy = loop.eventLoop()

@@ -12,13 +12,20 @@ import java.time.Duration;
  * @param sweepsItself if false, the caller runs {@link Router#sweep}
  * @param watches if false, the caller supplies {@link Router#routes} instead of the API server
  * @param patience how long a router without saved routes waits for the API server at startup
+ * @param sharesPorts see {@link Router#startSharingPorts}
  */
 record RouterEnvironment(
-        Clock clock, SecureRandom random, boolean sweepsItself, boolean watches, Duration patience, Natives natives) {
+        Clock clock,
+        SecureRandom random,
+        boolean sweepsItself,
+        boolean watches,
+        Duration patience,
+        Natives natives,
+        boolean sharesPorts) {
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
-    static RouterEnvironment real() {
+    static RouterEnvironment real(boolean sharesPorts) {
         return new RouterEnvironment(
-                Clock.systemUTC(), new SecureRandom(), true, true, STARTUP_TIMEOUT, Natives.found());
+                Clock.systemUTC(), new SecureRandom(), true, true, STARTUP_TIMEOUT, Natives.found(), sharesPorts);
     }
 }

@@ -112,7 +112,8 @@ final class RouterFixture implements AutoCloseable {
 
     private void start() {
         router = Router.start(
-                config, new RouterEnvironment(clock, new SecureRandom(), false, watches, Duration.ZERO, natives));
+                config,
+                new RouterEnvironment(clock, new SecureRandom(), false, watches, Duration.ZERO, natives, false));
     }
 
     void restart(Runnable whileItIsDown) {

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.identity.Subject;
@@ -17,6 +20,7 @@ import net.statemesh.ingress.Router;
 import net.statemesh.ingress.RouterConfig;
 import net.statemesh.ingress.route.Endpoint;
 import net.statemesh.join.client.NodeFolder;
+import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ControlMachine;
@@ -27,6 +31,7 @@ import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.host.Host;
+import net.statemesh.launcher.host.RouterHandover;
 import net.statemesh.launcher.network.OuterInterface;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
@@ -38,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTPS router. */
 public final class IngressProgram implements Program {
-    public static final String NAME = "ingress";
+    public static final String NAME = RouterHandover.ROUTER;
 
-    static final int CONTROL_STATUS_PORT = 19_631;
+    static final int CONTROL_STATUS_PORT = RouterHandover.STATUS_PORT;
     private static final String DESCRIPTION = "StateMesh zone: router";
 
     private record Credentials(
@@ -123,7 +128,7 @@ public final class IngressProgram implements Program {
         NodeFolder node = machine.paths().node();
         return List.of(ProcessDefinition.of(
                         NAME,
-                        () -> Host.product(NAME, DESCRIPTION, NAME, "--config", file.toString())
+                        () -> machineService(file)
                                 .reading(node.clientCertificate())
                                 .confinedTo(home))
                 .configuredBy(file, () -> {
@@ -151,21 +156,40 @@ public final class IngressProgram implements Program {
 
     @Override
     public Optional<Role> role() {
-        return Optional.of(Role.ofFile(IngressProgram::run));
+        return Optional.of(new Role(
+                Set.of("--config"),
+                Set.of(RouterHandover.OPTION),
+                "--config FILE [--handover main|standby]",
+                IngressProgram::run));
     }
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
+        String handover = options.text(RouterHandover.OPTION);
+        if (handover != null
+                && !Set.of(RouterHandover.AS_MAIN, RouterHandover.AS_STANDBY).contains(handover)) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION, "--handover '" + handover + "' is not accepted.", "use main or standby");
+        }
+        RouterConfig config = RouterConfig.read(options.file("--config"));
         try (RoleLife life = new RoleLife();
-                Router router = start(DnsAddresses.addTo(RouterConfig.read(options.file("--config"))));
+                StandbyRouter standby = RouterHandover.AS_STANDBY.equals(handover) ? new StandbyRouter(config) : null;
+                Router router =
+                        start(standby == null ? DnsAddresses.addTo(config) : standby.config(), handover != null);
                 Daemon _ = Meters.inRouter(router)) {
             life.untilSignalled();
         }
     }
 
-    private static Router start(RouterConfig config) throws IOException {
-        return config.stateDirectory().startsWith(EdgeMachine.folder(NodePaths.MACHINE)) && config.publicCaKey() == null
-                ? Router.start(config, new EdgeAuthority(EdgeMachine.read(NodePaths.MACHINE)))
-                : Router.start(config);
+    private static Router start(RouterConfig config, boolean sharesPorts) throws IOException {
+        if (config.stateDirectory().startsWith(EdgeMachine.folder(NodePaths.MACHINE)) && config.publicCaKey() == null) {
+            return Router.startSharingPorts(config, new EdgeAuthority(EdgeMachine.read(NodePaths.MACHINE)));
+        }
+        return sharesPorts ? Router.startSharingPorts(config, null) : Router.start(config);
+    }
+
+    private static Service machineService(Path config) throws IOException {
+        return Host.product(
+                NAME, DESCRIPTION, NAME, "--config", config.toString(), RouterHandover.OPTION, RouterHandover.AS_MAIN);
     }
 
     @Override
@@ -173,9 +197,8 @@ public final class IngressProgram implements Program {
         return List.of(RouterPods.daemonSet(zone, image));
     }
 
-    private static ProcessDefinition definition(ZoneFolder folder, ProcessDefinition.Step write) {
-        return ProcessDefinition.ofConfig(NAME, DESCRIPTION, NAME, config(folder), write)
-                .identities(List.of(ZoneIdentity.client(NAME, new Subject("statemesh:ingress", "statemesh:ingress"))));
+    private static List<ZoneIdentity> identities() {
+        return List.of(ZoneIdentity.client(NAME, new Subject("statemesh:ingress", "statemesh:ingress")));
     }
 
     private static ProcessDefinition inLocalZone(Placement.LocalZone place) {
@@ -183,7 +206,7 @@ public final class IngressProgram implements Program {
         ZoneFolder folder = site.folder();
         ZoneRecord zone = site.zone();
         String status = "127.0.0.1:" + site.routerStatusPort();
-        return definition(folder, () -> {
+        return ProcessDefinition.ofConfig(NAME, DESCRIPTION, NAME, config(folder), () -> {
                     site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(folder));
                     writeConfig(
                             folder,
@@ -193,6 +216,7 @@ public final class IngressProgram implements Program {
                             status,
                             ZoneConsole.endpoint(folder, ZoneConsole.port(site)));
                 })
+                .identities(identities())
                 .needs(place.apiAddress())
                 .metricsAt("http://" + status + Metrics.PATH)
                 .readyUnless(() -> ReadyPage.unlessListening("127.0.0.1:" + zone.httpsPort())
@@ -201,7 +225,10 @@ public final class IngressProgram implements Program {
 
     private static ProcessDefinition onMachine(ControlMachine machine) {
         ZoneSettings zone = machine.settings();
-        return definition(machine.folder(), () -> writeConfig(machine))
+        Path file = config(machine.folder());
+        return ProcessDefinition.of(NAME, () -> machineService(file))
+                .configuredBy(file, () -> writeConfig(machine))
+                .identities(identities())
                 .asService(service -> service.confinedTo(machine.home(NAME)))
                 .ports(
                         Port.tcp(zone.httpsPort()),

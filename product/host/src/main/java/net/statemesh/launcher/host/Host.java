@@ -34,11 +34,12 @@ public final class Host {
     }
 
     public static Services services() {
-        return new SharedServices(
+        Services services = new SharedServices(
                 hasSystemd()
                         ? new SystemdServices(SERVICES, Path.of("/etc/systemd/system"), Executable::system)
                         : new SupervisedServices(new ZoneFolder(SERVICES), command(SUPERVISOR_ROLE), searchPath()),
                 SERVICES);
+        return new RouterHandover(services, ServiceProcesses.ofThisMachine()::pids);
     }
 
     /** Returns a service that runs {@code statemesh run ROLE ARGUMENTS}. Its revision changes with the version of StateMesh. */

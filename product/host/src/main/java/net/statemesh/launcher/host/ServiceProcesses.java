@@ -40,6 +40,7 @@ public final class ServiceProcesses {
         for (Service service : SharedServices.installedIn(root)) {
             pids.put(service.name(), pid(service));
         }
+        pids.remove(RouterHandover.STANDBY, 0L); // It is about to start or to be removed.
         if (systemd.isEmpty() && !pids.isEmpty()) {
             pids.put(SupervisorProcess.NAME, recorded(root, SupervisorProcess.NAME));
         }

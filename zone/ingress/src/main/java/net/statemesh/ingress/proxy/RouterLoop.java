@@ -64,6 +64,7 @@ public final class RouterLoop {
     private List<AddressRange> trustedProxies = List.of();
     private int tick;
     private boolean stopping;
+    private boolean handingOver;
 
     /** Creates a loop that shares no rate limits with others. */
     public RouterLoop(
@@ -181,6 +182,12 @@ public final class RouterLoop {
         pools.values().forEach(BackPool::closeIdle);
         roster.sweep(tick);
         accessLog.flush();
+    }
+
+    /** Like {@link #stop}, but a recently used connection may send one more request, which would otherwise cross the close. */
+    public void handOver() {
+        handingOver = true;
+        stop();
     }
 
     /** Returns the number of swept handlers, which is 0 once the loop has drained. */
@@ -337,7 +344,7 @@ public final class RouterLoop {
         if (!stopping) {
             return limits.keepAliveSeconds();
         }
-        return used ? 0 : FIRST_REQUEST_SECONDS;
+        return used && !handingOver ? 0 : FIRST_REQUEST_SECONDS;
     }
 
     boolean isStopping() {
