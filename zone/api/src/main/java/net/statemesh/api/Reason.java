@@ -114,6 +114,8 @@ public final class Reason {
 
     public static final String REBALANCED = "Rebalanced";
 
+    public static final String NODE_SHUTDOWN = "NodeShutdown";
+
     public static final String KNOWN_ESCAPES = "KnownEscapes";
 
     public static final String NO_KNOWN_ESCAPES = "NoKnownEscapes";

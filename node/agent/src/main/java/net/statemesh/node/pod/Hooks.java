@@ -12,7 +12,7 @@ import net.statemesh.node.probe.Prober;
 /** Runs postStart and preStop hooks. */
 final class Hooks {
     /** The time that a process gets to exit even if its preStop hook used the whole grace period. */
-    private static final Duration LEAST_GRACE = Duration.ofSeconds(2);
+    static final Duration LEAST_GRACE = Duration.ofSeconds(2);
 
     private final NodeServices node;
 
@@ -37,6 +37,16 @@ final class Hooks {
 
     /** Runs a hook for at most {@code limit}. */
     Prober.Answer run(LifecycleHandler hook, Container container, String containerId, String podIp, Duration limit) {
+        return run(node.prober(), hook, container, containerId, podIp, limit);
+    }
+
+    static Prober.Answer run(
+            Prober prober,
+            LifecycleHandler hook,
+            Container container,
+            String containerId,
+            String podIp,
+            Duration limit) {
         if (hook.getSleep() != null) {
             return sleep(Duration.ofSeconds(hook.getSleep().getSeconds()), limit);
         }
@@ -46,7 +56,7 @@ final class Hooks {
                 .withTcpSocket(hook.getTcpSocket())
                 .withTimeoutSeconds(Math.toIntExact(Math.max(1, limit.toSeconds())))
                 .build();
-        return node.prober().tell(once, container, containerId, podIp);
+        return prober.tell(once, container, containerId, podIp);
     }
 
     private static Prober.Answer sleep(Duration wanted, Duration limit) {

@@ -36,6 +36,10 @@ public final class PodShutdown {
         Map<String, Duration> graces = new Checkpoints(new PodPaths(stateDirectory))
                 .load().stream()
                         .collect(Collectors.toMap(pod -> pod.getMetadata().getUid(), PodPlan::podGrace));
+        run(containerdSocket, graces, longest);
+    }
+
+    static void run(Path containerdSocket, Map<String, Duration> graces, Duration longest) throws InterruptedException {
         List<Thread> stopping = new ArrayList<>();
         try (CriChannel channel = CriChannel.open(containerdSocket)) {
             ContainerRuntime runtime = new CriRuntime(channel);

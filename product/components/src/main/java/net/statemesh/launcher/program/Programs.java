@@ -61,6 +61,7 @@ public final class Programs {
             new MeshProgram(),
             new EnrollmentProgram(),
             new NodeProgram(),
+            new NodeShutdownProgram(),
             new EdgeProgram(),
             new ShieldProgram(),
             new NetworkProgram(),

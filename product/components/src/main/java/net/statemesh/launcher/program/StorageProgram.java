@@ -27,6 +27,7 @@ import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.role.Role;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.node.state.PodPaths;
 import net.statemesh.storage.StorageConfig;
 import net.statemesh.storage.catalog.Voter;
@@ -207,6 +208,7 @@ public final class StorageProgram implements Program {
                 .asService(service -> service.wrappedIn(
                                 "sh", "-c", AWAIT_FOLDER, paths.storage().toString())
                         .withPriority(Priority.STORAGE)
+                        .stoppingBefore(SharedProcess.MACHINE.role())
                         .withUnitSettings("KillMode=process"));
     }
 

@@ -30,8 +30,6 @@ record KubeletConfiguration(
     private static final long RESERVED_CPU_MILLIS = 250;
     private static final long MIN_RESERVED_BYTES = 768L << 20;
     private static final int RESERVED_MEMORY_DIVISOR = 16;
-    /** Ubuntu's unattended-upgrades caps logind's delay at this value, and the kubelet would not delay at all with a larger one. */
-    private static final String SHUTDOWN_GRACE = "30s";
 
     /** A resolv.conf takes three name servers. */
     private static final int MAX_NAME_SERVERS = 3;
@@ -60,6 +58,7 @@ record KubeletConfiguration(
                 .put("cgroupDriver", systemd ? "systemd" : "cgroupfs")
                 .put("cgroupRoot", cgroupRoot)
                 .put("failSwapOn", false)
+                .put("failCgroupV1", false)
                 .put("maxPods", Allocatable.MAX_PODS)
                 .put("podPidsLimit", MAX_PIDS_PER_POD)
                 .put("seccompDefault", true)
@@ -75,9 +74,6 @@ record KubeletConfiguration(
                         state.zone().controlMachines().stream().map(ZoneProfile.Control::meshAddress))
                 .limit(MAX_NAME_SERVERS)
                 .forEach(config.putArray("clusterDNS")::add);
-        if (systemd) {
-            config.put("shutdownGracePeriod", SHUTDOWN_GRACE);
-        }
         config.withObject("/authentication/anonymous").put("enabled", false);
         config.withObject("/authentication/x509")
                 .put("clientCAFile", folder.authority().toString());

@@ -4,6 +4,7 @@ package net.statemesh.launcher.join;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.service.Services;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.program.NodeShutdownProgram;
 import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.mesh.status.MeshControl;
 
@@ -36,7 +38,11 @@ final class NodeServices {
     }
 
     void start(List<Service> wanted) throws IOException {
-        services.start(wanted);
+        List<Service> complete = new ArrayList<>();
+        for (Service service : wanted) {
+            complete.add(service.name().equals(KUBELET) ? NodeShutdownProgram.after(service) : service);
+        }
+        services.start(complete);
         for (Service service : wanted) {
             restartsAtStart.put(service.name(), services.state(service.name()).restarts());
         }

@@ -48,7 +48,7 @@ class EnrolledKubeletTest {
                         50L << 30)
                 .render());
 
-        assertThat(config.path("shutdownGracePeriod").asText()).isEqualTo("30s");
+        assertThat(config.path("failCgroupV1").asText()).isEqualTo("false");
         assertThat(config.at("/evictionHard/nodefs.available").asLong()).isEqualTo(5L << 30);
         assertThat(config.at("/systemReserved/cpu").asText()).isEqualTo(reservedCpu);
         assertThat(config.at("/systemReserved/memory").asLong()).isEqualTo(reservedMebibytes << 20);

@@ -3,6 +3,7 @@ package net.statemesh.cluster.service;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,8 @@ import net.statemesh.cluster.Sha256;
 import net.statemesh.machine.DnsNames;
 
 /**
- * A process that a machine keeps running. Services have no start order, so each one must retry or exit while it lacks a
- * dependency.
+ * A process that a machine keeps running. No service waits until another is ready, so each one must retry or exit
+ * while it lacks a dependency.
  *
  * @param name a DNS label; the systemd unit is {@code statemesh-NAME.service}
  * @param command the executable and its arguments, which every user of the machine can read
@@ -30,6 +31,7 @@ public record Service(
         Map<String, String> environment,
         String revision,
         List<String> unitSettings) {
+    static final String AFTER = "After=";
     private static final String NICE = "Nice=";
 
     public Service {
@@ -79,6 +81,22 @@ public record Service(
                 environment,
                 revision,
                 Stream.concat(unitSettings.stream(), Stream.of(lines)).toList());
+    }
+
+    /** When systemd shuts the machine down, the other service keeps running until this one has stopped. */
+    public Service stoppingBefore(String other) {
+        return withUnitSettings(AFTER + UnitFile.name(other));
+    }
+
+    /** Runs a command after the process has exited, if systemd is shutting the machine down. */
+    public Service atShutdown(List<String> words, Duration timeout) {
+        Stream<String> guard =
+                Stream.of("/bin/sh", "-c", "[ \"$(systemctl is-system-running)\" != stopping ] || exec \"$@\"", "sh");
+        return withUnitSettings(
+                Stream.concat(guard, words.stream())
+                        .map(UnitFile::argument)
+                        .collect(Collectors.joining(" ", "ExecStopPost=-", "")),
+                "TimeoutStopSec=" + timeout.toSeconds());
     }
 
     /** Gives the process a larger share of a busy machine's CPUs than pods and other processes get. */

@@ -13,9 +13,7 @@ final class UnitFile {
     }
 
     static String text(Service service) {
-        String command = service.command().stream()
-                .map(word -> quoted(word).replace("$", "$$"))
-                .collect(Collectors.joining(" \\\n    "));
+        String command = service.command().stream().map(UnitFile::argument).collect(Collectors.joining(" \\\n    "));
         Stream<String> environment = service.environment().entrySet().stream()
                 .map(variable -> "Environment=" + quoted(variable.getKey() + "=" + variable.getValue()));
         return """
@@ -23,7 +21,7 @@ final class UnitFile {
                 [Unit]
                 Description=%s
                 Wants=network-online.target
-                After=network-online.target
+                After=network-online.target%s
                 StartLimitIntervalSec=0
 
                 [Service]
@@ -39,8 +37,21 @@ final class UnitFile {
                 """.formatted(
                 name(service.name()),
                 service.description().replace("%", "%%"),
+                service.unitSettings().stream()
+                        .filter(UnitFile::isOrder)
+                        .map(line -> "\n" + line)
+                        .collect(Collectors.joining()),
                 command,
-                Stream.concat(environment, service.unitSettings().stream()).collect(Collectors.joining("\n")));
+                Stream.concat(environment, service.unitSettings().stream().filter(line -> !isOrder(line)))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static boolean isOrder(String line) {
+        return line.startsWith(Service.AFTER);
+    }
+
+    static String argument(String word) {
+        return quoted(word).replace("$", "$$");
     }
 
     static String quoted(String word) {

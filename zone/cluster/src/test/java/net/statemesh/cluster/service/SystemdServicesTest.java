@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.machine.SystemProgram;
@@ -80,6 +81,20 @@ class SystemdServicesTest {
         assertThat(root.resolve("statemesh-etcd.service")).content().contains("\nNice=-10\n", "\nCPUWeight=1000\n");
         assertThat(services().installed().getFirst().niceness()).isEqualTo(-10);
         assertThat(ETCD.niceness()).isZero();
+    }
+
+    @Test
+    void stopOrderBelongsToTheUnitSection() {
+        assertThat(UnitFile.text(
+                        ETCD.stoppingBefore("storage").atShutdown(List.of("/bin/sync"), Duration.ofMinutes(3))))
+                .containsOnlyOnce("After=statemesh-storage.service")
+                .containsSubsequence(
+                        "\nAfter=statemesh-storage.service\n",
+                        "[Service]",
+                        "\nExecStopPost=-",
+                        "$$@",
+                        "/bin/sync",
+                        "\nTimeoutStopSec=180\n");
     }
 
     @Test
