@@ -21,6 +21,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.billing.escrow.AccountingProgress;
 import net.statemesh.cli.health.Check;
 import net.statemesh.cli.health.Observations;
+import net.statemesh.cluster.upstream.ControlVersions;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.process.ProcessTable;
 import net.statemesh.launcher.supervisor.Listening;
@@ -203,9 +204,14 @@ public final class Probes {
         });
     }
 
+    public void support(Supplier<ControlVersions> versions) {
+        observations.one(
+                "support", "", MachineRules.SUPPORT_REMEDY, () -> MachineRules.support(versions.get(), Instant.now()));
+    }
+
     public List<Check> await(String machine, Duration timeout) {
         return observations.await(timeout).stream()
-                .map(check -> check.on(machine))
+                .map(check -> check.on(machine).toleratedIf(check.name().equals("support")))
                 .toList();
     }
 

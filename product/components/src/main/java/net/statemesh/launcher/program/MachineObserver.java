@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.cli.client.ApiClient;
@@ -24,6 +25,7 @@ import net.statemesh.cli.health.Observations;
 import net.statemesh.cli.health.ZoneObserver;
 import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
+import net.statemesh.cluster.upstream.ControlVersions;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.billing.LedgerDatabase;
 import net.statemesh.launcher.component.Component;
@@ -57,6 +59,7 @@ public final class MachineObserver implements AutoCloseable {
 
     private final ServiceProcesses processes = ServiceProcesses.ofThisMachine();
     private final Duration timeout;
+    private final Map<String, ControlVersions> versionsByFolder = new ConcurrentHashMap<>();
     private @Nullable ApiClient client;
 
     public MachineObserver(Duration timeout) {
@@ -133,6 +136,7 @@ public final class MachineObserver implements AutoCloseable {
                 certificates(folder, components.stream().flatMap(each -> each.identities().stream())),
                 "zone-maintenance");
         probes.disk(folder.root(), DiskReserve::ofControlMachine);
+        probes.support(() -> versionsByFolder.computeIfAbsent(machine.record().binaries(), _ -> machine.versions()));
         checkFilter(probes, pids);
         if (pids.containsKey(Alertmanager.NAME)) {
             probes.delivery(new Prometheus(folder)::alerts);

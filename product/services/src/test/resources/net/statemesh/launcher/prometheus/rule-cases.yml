@@ -9,6 +9,7 @@ tests:
       - {series: 'statemesh_health_evaluated_timestamp_seconds{job="health"}', values: 0+10x400}
       - {series: 'statemesh_health_check{check="component",subject="etcd"}', values: 0 2 2 0+0x400}
       - {series: 'statemesh_health_check{check="runtime"}', values: 1+0x400}
+      - {series: 'statemesh_health_check{check="support"}', values: 1+0x400}
     promql_expr_test:
       - expr: count by (alertname, subject) (ALERTS{alertstate="firing"})
         eval_time: 20s
