@@ -35,6 +35,7 @@ import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
 import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
+import net.statemesh.launcher.command.NodeUpgradeCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.SupportBundleCommand;
 import net.statemesh.launcher.command.TrustCommand;
@@ -177,7 +178,8 @@ public final class Main {
                                 ZoneCreateCommand::new),
                         CommandEntry.leaf(
                                 "join", "Add this machine to the control machines of a zone.", ZoneJoinCommand::new),
-                        CommandEntry.leaf("upgrade", "Upgrade this control machine.", ZoneUpgradeCommand::new),
+                        CommandEntry.leaf(
+                                "upgrade", "Upgrade the control machines, one at a time.", ZoneUpgradeCommand::new),
                         ZoneControlCommands.entry(),
                         ZoneEdgeCommands.entry(),
                         ZoneAlertsCommands.entry(),
@@ -210,6 +212,10 @@ public final class Main {
                         "node",
                         "",
                         CommandEntry.leaf("join", "Join this machine to a zone.", NodeJoinCommand::new),
+                        CommandEntry.leaf(
+                                "upgrade",
+                                "Upgrade this node or edge machine to the zone's versions.",
+                                NodeUpgradeCommand::new),
                         NodeAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),

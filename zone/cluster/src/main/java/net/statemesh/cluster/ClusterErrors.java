@@ -35,5 +35,14 @@ public final class ClusterErrors {
     /** A port of another control machine cannot be reached. */
     public static final ErrorCode UNREACHABLE = new ErrorCode("SM-CLUSTER-014", ErrorKind.PLATFORM);
 
+    /** An upgrade must wait for other machines, or would be a downgrade. */
+    public static final ErrorCode UPGRADE_REFUSED = new ErrorCode("SM-CLUSTER-015", ErrorKind.USER);
+
+    /** The package source cannot be verified, or its package cannot be installed. */
+    public static final ErrorCode PACKAGE_UNAVAILABLE = new ErrorCode("SM-CLUSTER-016", ErrorKind.PLATFORM);
+
+    /** The upgrade of another control machine has failed. */
+    public static final ErrorCode UPGRADE_FAILED = new ErrorCode("SM-CLUSTER-017", ErrorKind.PLATFORM);
+
     private ClusterErrors() {}
 }

@@ -49,6 +49,7 @@ public record ZoneObserver(ApiClient api) {
         if (!members.isEmpty()) {
             checks.add(NodeChecks.versions(
                     nodes, api.get("/version").path("gitVersion").asText(), reports.releases()));
+            checks.addAll(UpgradeChecks.of(api.list(UpgradeChecks.RECORDS), members, nodes, now));
             JsonNode backup = data("zone-backup");
             if (!backup.isEmpty() || !settings.path("domain").asText().endsWith(".localhost")) {
                 checks.add(ZoneChecks.backup(backup, now));

@@ -37,6 +37,7 @@ import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.SignedRequest;
+import net.statemesh.join.protocol.UpgradeReport;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.machine.HttpCall;
 import net.statemesh.machine.Tls;
@@ -95,6 +96,10 @@ public final class EnrollmentClient {
                 new Messages.Alerts(grant.name(), grant.id(), url),
                 nodeKey,
                 Messages.Alerts.class);
+    }
+
+    public UpgradeReport.Response report(UpgradeReport report, SigningKey nodeKey) {
+        return callSigned(UpgradeReport.PATH, report, nodeKey, UpgradeReport.Response.class);
     }
 
     public EdgeProfile edgeProfile(NodeAssignment grant, SigningKey nodeKey) {

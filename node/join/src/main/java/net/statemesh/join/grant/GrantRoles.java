@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 
 /** The namespace of the grants, and the permissions that enrollment and enrolled nodes need. */
@@ -50,6 +51,7 @@ public final class GrantRoles {
                 "statemesh-enrollment",
                 List.of(ENROLLMENT_GROUP),
                 rule("", "nodes", "get", "create", "delete"),
+                rule(ApiGroup.GROUP, "volumes", "list"),
                 rule("", "pods", "list", "delete")));
         all.addAll(clusterRole(
                 "statemesh-image-pulls",

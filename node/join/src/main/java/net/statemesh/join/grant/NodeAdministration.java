@@ -78,6 +78,8 @@ public final class NodeAdministration {
                             "in a zone that was not built by 'statemesh zone create': kubectl delete node " + name));
             return entry.revocation().isPresent() ? entry : store.save(revoked(entry, reason));
         });
+        new ReleaseStore(client).remove(name);
+        Turn.ofNodes(client, clock).release(name);
         if (ended.edgeAddress().isPresent()) {
             new EdgeMachines(client, clock).unpublishRevoked();
             return;

@@ -37,6 +37,7 @@ import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.NodeNames;
 import net.statemesh.join.protocol.SignedRequest;
+import net.statemesh.join.protocol.UpgradeReport;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.mesh.Mesh;
 import net.statemesh.mesh.membership.Endpoint;
@@ -120,6 +121,7 @@ public final class Enrollment {
             case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
             case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
             case Messages.Leave.PATH -> leave(EnrollmentJson.read(signed.payload(), Messages.Leave.class), nodeKey);
+            case UpgradeReport.PATH -> upgrade(EnrollmentJson.read(signed.payload(), UpgradeReport.class), nodeKey);
             case Messages.Alerts.PATH ->
                 setWebhook(EnrollmentJson.read(signed.payload(), Messages.Alerts.class), nodeKey);
             case Messages.Edge.PROFILE_PATH, Messages.Edge.PUBLISH_PATH, Messages.SignHost.PATH ->
@@ -226,6 +228,12 @@ public final class Enrollment {
         EnrollmentRules.requireNotRevoked(entry);
         new NodeWebhooks(client).set(entry, request.webhook());
         return new Messages.Alerts(request.name(), request.grantId(), "");
+    }
+
+    private UpgradeReport.Response upgrade(UpgradeReport report, String nodeKey) {
+        MachineEntry entry = EnrollmentRules.requireHolder(find(report.name()), report.grantId(), nodeKey);
+        EnrollmentRules.requireNotRevoked(entry);
+        return new UpgradeTurns(client, clock).handle(entry, report, memberKeys.size());
     }
 
     private Messages.Leave leave(Messages.Leave request, String nodeKey) {

@@ -25,6 +25,7 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.launcher.supervisor.LogRotation;
+import net.statemesh.launcher.upgrade.UpgradePoller;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +62,7 @@ final class EdgeProgram implements Program {
                         "renewal",
                         Set.of(IOException.class, StateMeshException.class),
                         new Renewals(paths, List.of(api, console)));
+                Daemon _ = UpgradePoller.start();
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     if (Files.isDirectory(stored.home(IngressProgram.NAME))) {
                         LogRotation.rotate(stored.home(IngressProgram.NAME));

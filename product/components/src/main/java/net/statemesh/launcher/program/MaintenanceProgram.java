@@ -19,6 +19,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.ControlRecord;
+import net.statemesh.launcher.control.ControlReleases;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
@@ -34,6 +35,7 @@ final class MaintenanceProgram implements Program {
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ROTATION_INTERVAL = Duration.ofMinutes(1);
     private static final Duration BILLING_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration UPGRADE_INTERVAL = Duration.ofSeconds(15);
     private static final Logger LOG = Logger.getLogger(MaintenanceProgram.class.getName());
 
     @Override
@@ -73,6 +75,16 @@ final class MaintenanceProgram implements Program {
                         "ledger",
                         Set.of(IOException.class, StateMeshException.class, KubernetesClientException.class),
                         () -> followBilling(folder, administrator));
+                Daemon _ = Daemon.start(
+                        "upgrade",
+                        Set.of(IOException.class, StateMeshException.class, KubernetesClientException.class),
+                        () -> {
+                            new ControlReleases(
+                                            administrator.get(),
+                                            ControlMachine.read(folder).name())
+                                    .follow();
+                            return UPGRADE_INTERVAL;
+                        });
                 Parts _ = DatastoreMaintenance.start(folder, administrator);
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     LogRotation.rotate(folder.ingress());

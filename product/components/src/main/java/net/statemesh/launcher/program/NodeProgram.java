@@ -30,6 +30,7 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
+import net.statemesh.launcher.upgrade.UpgradePoller;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.health.MemberLoop;
@@ -98,6 +99,7 @@ final class NodeProgram implements Program {
                 new AtomicBoolean(storage.map(Files::exists).orElse(true));
         try (RoleLife life = new RoleLife();
                 Daemon _ = HealthAssembly.onNode(folder, state.grant().name());
+                Daemon _ = UpgradePoller.start();
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer =
                         new ApiBalancer(NodeFolder.API_PORT, state.zone().inMesh(NodeFolder.API_PORT));

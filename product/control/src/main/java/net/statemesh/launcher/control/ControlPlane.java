@@ -100,6 +100,10 @@ public record ControlPlane(
                     () -> ZoneObjects.publishAddresses(administrator, ControlMembers.read(administrator)));
             ControlMachine established = machine.save(machine.record().withPhase(ControlRecord.Phase.ESTABLISHED));
             new EtcdComponent(established).configure();
+            progress.retry(
+                    KubernetesServers.API_SERVER,
+                    () -> new ControlReleases(administrator, machine.name())
+                            .finish(ControlReleases.installed(machine.versions())));
             return established;
         }
     }

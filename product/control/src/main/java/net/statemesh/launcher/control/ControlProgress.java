@@ -23,6 +23,7 @@ import net.statemesh.launcher.person.StepReporter;
 public record ControlProgress(Consumer<String> waiting, Consumer<String> finished, Duration timeout) {
     private static final int NAME_WIDTH = 24;
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration PEER_POLL = Duration.ofSeconds(3);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
 
     /** A step that can be repeated. */
@@ -52,6 +53,24 @@ public record ControlProgress(Consumer<String> waiting, Consumer<String> finishe
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for " + service, e);
+        }
+    }
+
+    /** Waits for a step of an upgrade that depends on other control machines. */
+    void awaitOthers(String step, Duration limit, StepReporter.Condition<IOException> condition) throws IOException {
+        try {
+            new StepReporter(waiting, finished, NAME_WIDTH, PEER_POLL, Duration.ZERO)
+                    .await(step, limit, condition)
+                    .ifPresent(missing -> {
+                        throw new StateMeshException(
+                                ClusterErrors.NOT_READY,
+                                "the upgrade has waited " + limit.toSeconds() + " s for another control machine.",
+                                List.of(missing),
+                                List.of("statemesh status", "run the same command again to resume"));
+                    });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for another control machine", e);
         }
     }
 

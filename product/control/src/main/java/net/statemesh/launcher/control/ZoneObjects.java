@@ -68,7 +68,17 @@ final class ZoneObjects {
             ControlMachine machine,
             List<ControlComponent> components,
             UnaryOperator<ZoneSettings> change) {
-        ZoneSettings settings = change.apply(settings(administrator, machine));
+        ZoneSettings present = settings(administrator, machine);
+        ZoneSettings settings = change.apply(present);
+        if (present.edge().tcpPorts().isEmpty() && !settings.edge().tcpPorts().isEmpty()) {
+            ControlReleases.requireUpgraded(
+                    administrator,
+                    ControlMembers.read(administrator).stream()
+                            .map(ControlMember::name)
+                            .filter(name -> !name.equals(machine.name()))
+                            .toList(),
+                    "--tcp-ports");
+        }
         List<HasMetadata> manifests = components.stream()
                 .flatMap(component -> component.manifests().stream())
                 .distinct()

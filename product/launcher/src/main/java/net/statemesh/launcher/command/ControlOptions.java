@@ -18,6 +18,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.MachineSetup;
+import net.statemesh.launcher.control.UpgradePlan;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.CurrentZone;
 import net.statemesh.launcher.program.Programs;
@@ -83,6 +84,11 @@ final class ControlOptions {
 
     MachineSetup setup(Session session) {
         return new MachineSetup(plane(session.console(), timeout), Optional.ofNullable(binaries), !withoutInstalling);
+    }
+
+    static MachineSetup setup(Session session, UpgradePlan plan) {
+        return new MachineSetup(
+                plane(session.console(), Duration.ofSeconds(plan.timeoutSeconds())), plan.source(), plan.mayInstall());
     }
 
     /** Makes the zone the current one, and prints the result. */

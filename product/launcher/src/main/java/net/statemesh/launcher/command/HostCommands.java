@@ -34,6 +34,7 @@ public final class HostCommands {
                 CommandEntry.leaf("logs", "Print the last lines of a service's log.", Logs::new),
                 CommandEntry.leaf("start", "Start installed services.", Start::new),
                 CommandEntry.leaf("stop", "Stop installed services.", Stop::new),
+                HostUpgradesCommands.entry(),
                 CommandEntry.leaf(
                         "download",
                         "Download the pinned etcd and Kubernetes executables into a folder.",

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CommandEntry;
@@ -21,7 +22,9 @@ import net.statemesh.cluster.checks.AddressCheck;
 import net.statemesh.join.grant.EdgeMachines;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.launcher.LauncherErrors;
+import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
+import net.statemesh.launcher.control.ControlReleases;
 import net.statemesh.launcher.invitation.InvitationFile;
 import net.statemesh.launcher.invitation.Inviter;
 import net.statemesh.launcher.invitation.NodeInvitation;
@@ -113,6 +116,14 @@ public final class ZoneEdgeCommands {
                     address,
                     Ipv4Range.of(ControlMembers.read(administrator).getFirst().meshAddress())
                             .widened(16));
+            ControlReleases.requireUpgraded(
+                    administrator,
+                    Stream.concat(
+                                    ControlMembers.read(administrator).stream().map(ControlMember::name),
+                                    administrator.nodes().list().getItems().stream()
+                                            .map(node -> node.getMetadata().getName()))
+                            .toList(),
+                    "edge machines");
             Instant expires = Instant.now().plus(INVITATION_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
             NodeInvitation invitation =
                     new Inviter(administrator).draft(name, expires).forEdge();

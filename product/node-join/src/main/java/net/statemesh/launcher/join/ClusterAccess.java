@@ -3,6 +3,7 @@ package net.statemesh.launcher.join;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -77,6 +78,14 @@ final class ClusterAccess implements AutoCloseable {
 
     Optional<Node> node(String name) {
         return ask(() -> Optional.ofNullable(client.nodes().withName(name).get()));
+    }
+
+    List<Pod> pods(String node) {
+        return ask(() -> client.pods()
+                .inAnyNamespace()
+                .withField("spec.nodeName", node)
+                .list()
+                .getItems());
     }
 
     void patch(String name, ObjectNode patch) {

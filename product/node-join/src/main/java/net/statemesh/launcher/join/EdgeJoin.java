@@ -23,6 +23,7 @@ import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.launcher.program.EdgeMachine;
 import net.statemesh.launcher.program.IngressProgram;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.upgrade.AppliedRelease;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.mesh.state.MeshFolder;
 
@@ -43,7 +44,8 @@ public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps
             TowerKeys.makeFolder();
             SigningKey key = KeyFile.readOrMake(TowerKeys.NODE);
             EdgeMachine machine = EdgeMachine.fetch(NodePaths.MACHINE, enroll(folder, client, key));
-            start(machine);
+            start(machine, steps);
+            AppliedRelease.record("");
             client.publishEdge(machine.state().grant(), key);
             steps.done(
                     "router",
@@ -67,7 +69,7 @@ public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps
         return folder.store(client.enroll(request, key), Instant.now());
     }
 
-    private void start(EdgeMachine machine) throws IOException, InterruptedException {
+    static void start(EdgeMachine machine, Steps steps) throws IOException, InterruptedException {
         NodeServices services = new NodeServices();
         services.start(Programs.configureEdge(machine, true));
         services.awaitMesh(steps);

@@ -6,20 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.RuntimeVersions;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.ZoneElection;
-import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.join.client.EnrollmentClient;
@@ -28,31 +22,19 @@ import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
-import net.statemesh.launcher.folder.NodePaths;
-import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.invitation.NodeInvitation;
-import net.statemesh.launcher.mesh.MeshService;
-import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.program.Placement;
-import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.upgrade.AppliedRelease;
 import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.node.preflight.Capabilities;
 import net.statemesh.node.preflight.Check.Verdict;
-import net.statemesh.node.preflight.Kvm;
 import net.statemesh.node.preflight.Preflight;
 import net.statemesh.node.registration.NodeDescription;
 import net.statemesh.tower.Operator;
 
 /** Joins this machine with an invitation of format 2. Every step can be repeated, so the same command resumes or repairs a join. */
 public final class EnrolledJoin {
-
-    private static final List<RequiredPackage> PACKAGES = Stream.concat(
-                    RequiredPackage.ALL.stream()
-                            .filter(each -> !Set.of("busybox-static", "apache2-bin", "docker-registry", "catatonit")
-                                    .contains(each.name())),
-                    MeshService.packages().stream())
-            .toList();
 
     /**
      * The options of {@code node join}.
@@ -97,21 +79,9 @@ public final class EnrolledJoin {
             versions.problem().ifPresent(problem -> steps.warn("runtime", problem));
             settings.store();
             Files.deleteIfExists(EnrolledLeave.DRAINED);
-            Placement.EnrolledNode node = new Placement.EnrolledNode(
-                    NodePaths.MACHINE,
-                    state,
-                    settings.network(),
-                    !settings.cgroupRoot().isEmpty(),
-                    Kvm.works(),
-                    executables.runtime());
-            services.start(Programs.configure(node, false));
-            services.awaitMesh(steps);
-            steps.done("mesh", "connected as " + state.grant().address());
-            services.start(Stream.concat(
-                            Programs.configure(node, true).stream(),
-                            Stream.of(kubelet(executables.kubelet(), state, settings, machine)))
-                    .toList());
-            awaitReady();
+            Placement.EnrolledNode node = new NodeSetup(services, state, steps)
+                    .start(settings, executables.kubelet(), executables.runtime(), machine);
+            AppliedRelease.record(NodeSetup.version(executables.kubelet()));
             return Optional.of(registerTower(zone, node, operatorKey));
         }
     }
@@ -141,10 +111,7 @@ public final class EnrolledJoin {
                 ? RuntimeExecutables.OF_DISTRIBUTION
                 : RuntimeExecutables.install(
                         installer, binaries, settings.cgroupRoot().isEmpty());
-        Host.requirePackages(
-                PACKAGES.stream().filter(each -> !runtime.provides(each.name())).toList(),
-                options.installPackages(),
-                text -> steps.doing("packages", text));
+        NodeSetup.requirePackages(runtime, options.installPackages(), steps);
         return new Executables(installer.install(List.of("kubelet"), binaries).resolve("kubelet"), runtime);
     }
 
@@ -181,71 +148,6 @@ public final class EnrolledJoin {
             steps.warn("enrolled", "the grant differs from this machine's offer; a change needs a new invitation");
         }
         return state;
-    }
-
-    /** A new grant changes the environment, which restarts the kubelet. */
-    private Service kubelet(Path executable, NodeFolder.State state, NodeSettings settings, Allocatable machine)
-            throws IOException {
-        Path config = folder.path().resolve("kubelet.json");
-        long diskBytes = Files.createDirectories(Places.KUBELET).toFile().getTotalSpace();
-        PrivateFile.write(
-                config,
-                new KubeletConfiguration(
-                                folder,
-                                state,
-                                machine,
-                                Host.hasSystemd(),
-                                settings.cgroupRoot(),
-                                Kubelet.resolver(),
-                                diskBytes)
-                        .render());
-        RegistryCredentials credentials = new RegistryCredentials(
-                folder.path().resolve("credentials"), state.zone().registry());
-        List<String> command = new ArrayList<>(List.of(
-                executable.toString(),
-                "--config=" + config,
-                "--kubeconfig=" + folder.kubeconfig(),
-                "--hostname-override=" + state.grant().name(),
-                "--node-ip=" + state.grant().address()));
-        command.addAll(credentials.install());
-        return Service.of(NodeServices.KUBELET, "kubelet", command)
-                .reading(config, credentials.config())
-                .withEnvironment("STATEMESH_GRANT", state.grant().id());
-    }
-
-    private void awaitReady() throws InterruptedException {
-        try (ClusterAccess access = ClusterAccess.enrolled(folder)) {
-            steps.await(
-                    "kubernetes",
-                    () -> {
-                        services.requireAlive();
-                        return whyNotReady(access);
-                    },
-                    NodeServices.logCommand(NodeServices.KUBELET),
-                    NodeServices.logCommand(NodeServices.NETWORK));
-            steps.done("kubernetes", invitation.node() + " is ready");
-            if (access.node(invitation.node())
-                    .filter(node -> !NodeUse.of(node).isOpen())
-                    .isPresent()) {
-                steps.warn(
-                        "kubernetes",
-                        "it is cordoned until the zone's administrator runs: statemesh node uncordon "
-                                + invitation.node());
-            }
-        }
-    }
-
-    private Optional<String> whyNotReady(ClusterAccess access) {
-        try {
-            return access.node(invitation.node())
-                    .map(NodeObject::whyNotReady)
-                    .orElse(Optional.of("its Node was deleted"));
-        } catch (StateMeshException e) {
-            if (!e.code().equals(JoinErrors.NO_CLUSTER)) {
-                throw e;
-            }
-            return Optional.of("no API server responds through the mesh");
-        }
     }
 
     /** Comes last, because the zone's own chain is reached through the mesh. */
