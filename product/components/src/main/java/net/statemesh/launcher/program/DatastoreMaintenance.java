@@ -21,11 +21,14 @@ import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.EtcdFirewall;
 import net.statemesh.launcher.control.EtcdSpace;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.ServiceProcesses;
+import net.statemesh.launcher.registry.DeletedUploads;
 import net.statemesh.machine.Parts;
 import net.statemesh.machine.SystemProgram;
 
-/** The loops of {@code zone-maintenance} that filter and defragment etcd, and start scheduled backups. */
+/** The loops of {@code zone-maintenance} that filter and defragment etcd, free deleted uploads, and start scheduled backups. */
 final class DatastoreMaintenance {
+    private static final Duration HISTORY_INTERVAL = Duration.ofSeconds(15);
     private static final Duration BACKUP_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration BACKUP_TIMEOUT = Duration.ofHours(12);
     private static final int BACKUP_OUTPUT_BYTES = 2_000;
@@ -49,6 +52,12 @@ final class DatastoreMaintenance {
             space(folder).maintain();
             return Duration.ZERO;
         }));
+        loops.keep(Daemon.start("etcd-history", FORESEEN, () -> {
+            space(folder).limitHistory();
+            return HISTORY_INTERVAL;
+        }));
+        loops.keep(DeletedUploads.start(
+                () -> ServiceProcesses.ofThisMachine().pids().getOrDefault("registry", 0L)));
         loops.keep(Daemon.start("backups", FORESEEN, () -> {
             backUpIfDue(ControlMachine.read(folder), administrator.get());
             return BACKUP_CHECK_INTERVAL;

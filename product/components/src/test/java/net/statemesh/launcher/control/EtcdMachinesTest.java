@@ -31,6 +31,7 @@ import net.statemesh.cluster.upstream.ControlVersions;
 import net.statemesh.cluster.upstream.UpstreamInstaller;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.machine.Parts;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,9 @@ class EtcdMachinesTest {
 
         void startEtcd() throws IOException {
             Service etcd = new EtcdComponent(control).configure();
+            if (Host.hasSystemd()) {
+                etcd = EtcdFirewall.before(etcd, control, false); // These namespaces ignore unit settings.
+            }
             Path config = control.etcd().home().resolve("etcd.json");
             Files.writeString(config, Files.readString(config).replace("" + EtcdServer.QUOTA_BYTES, "" + QUOTA_BYTES));
             services.start(List.of(etcd));
@@ -121,7 +125,9 @@ class EtcdMachinesTest {
                                     machine.record().peers(),
                                     plane)
                             .name());
+                case "history" -> new EtcdSpace(machine, QUOTA_BYTES).limitHistory();
                 case "maintain" -> new EtcdSpace(machine, QUOTA_BYTES).maintain();
+                case "removed" -> System.out.println("removed=" + Removal.isConfirmed(machine));
                 case "ready" -> {
                     for (ControlComponent component :
                             List.of(new EtcdComponent(machine), new ApiServerComponent(machine))) {
@@ -157,10 +163,14 @@ class EtcdMachinesTest {
         first.services().start(List.of(new ApiServerComponent(first.control()).configure()));
         assertThat(first.step("ready")).contains("full=false");
         first.step("list");
+        assertThat(second.step("removed"))
+                .as("a machine that the zone does not list")
+                .contains("removed=true");
 
         onlyAMachineThatJoinsPassesTheFilter();
         fullDatabaseAllowsRestarts();
         alarmClearsOnceEveryMemberHasRoom();
+        rewritingOneKeyDoesNotFillTheDatabase();
     }
 
     private void onlyAMachineThatJoinsPassesTheFilter() throws IOException {
@@ -178,6 +188,16 @@ class EtcdMachinesTest {
         first.services().remove("filter");
     }
 
+    private void rewritingOneKeyDoesNotFillTheDatabase() throws IOException {
+        Path value = Files.writeString(folder.resolve("value"), "x".repeat(1 << 18));
+        assertThat(first.step("history")).doesNotContain("event=");
+        for (int round = 0; round < 2; round++) {
+            IntStream.range(0, 36).forEach(_ -> first.etcdctl("put large <" + value));
+            assertThat(first.step("history")).contains("event=etcd-history-discarded");
+        }
+        assertThat(first.etcdctl("alarm list")).isEmpty();
+    }
+
     private void fullDatabaseAllowsRestarts() throws IOException {
         Path value = Files.writeString(folder.resolve("value"), "x".repeat(1 << 18));
         assertThatThrownBy(() -> IntStream.range(0, 200).forEach(_ -> first.etcdctl("put large <" + value)))
@@ -186,8 +206,10 @@ class EtcdMachinesTest {
 
         first.services().stop(KubernetesServers.API_SERVER);
         first.services().stop(EtcdServer.SERVICE);
+        first.services().run("nft delete table inet statemesh_etcd");
         first.services().start(first.services().installed());
         assertThat(first.step("ready")).contains("full=true");
+        assertThat(machine(4).openPortsOfFirst()).as("without zone-maintenance").isEqualTo("6443");
     }
 
     private void alarmClearsOnceEveryMemberHasRoom() {

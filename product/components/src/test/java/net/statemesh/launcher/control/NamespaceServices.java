@@ -98,6 +98,7 @@ final class NamespaceServices implements Services, AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         logs.resolve(service.name()).toFile()));
+        builder.environment().putAll(service.environment());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         return builder.start();
     }

@@ -11,6 +11,7 @@ import net.statemesh.cluster.etcd.EtcdServer;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZoneIdentity;
 
 /** The etcd member of a control machine. */
@@ -42,7 +43,8 @@ record EtcdComponent(ControlMachine machine) implements ControlComponent {
         Map<String, String> peers = record.phase() == ControlRecord.Phase.JOINING
                 ? record.peers().stream().collect(Collectors.toMap(ControlMember::name, ControlMember::address))
                 : Map.of();
-        return machine.etcd().configure(record.phase() == ControlRecord.Phase.CREATING, peers);
+        Service etcd = machine.etcd().configure(record.phase() == ControlRecord.Phase.CREATING, peers);
+        return EtcdFirewall.before(etcd, machine, Host.hasSystemd());
     }
 
     @Override

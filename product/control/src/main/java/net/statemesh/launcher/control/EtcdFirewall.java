@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import net.statemesh.cluster.etcd.EtcdServer;
+import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.folder.JsonFile;
+import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.pki.ZoneIdentity;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.role.RoleClient;
@@ -31,10 +33,23 @@ public final class EtcdFirewall {
     /** The file {@code etcd/firewall.json}, which applies while no API server responds. */
     record Known(List<ControlMember> members, List<String> allowed) {}
 
+    /** Loads the last rules before every start of etcd, which does not start if that fails. A new machine has no rules yet. */
+    static Service before(Service etcd, ControlMachine machine, boolean hasSystemd) {
+        String load = "test ! -e \"$STATEMESH_RULES\" || PATH=$PATH:/usr/sbin:/sbin nft -f \"$STATEMESH_RULES\"";
+        Service service =
+                etcd.withEnvironment("STATEMESH_RULES", script(machine).toString());
+        // The plus sign exempts the command from the unit's sandbox.
+        return hasSystemd
+                ? service.withUnitSettings("ExecStartPre=+/bin/sh -c '" + load.replace("$", "$$") + "'")
+                : service.wrappedIn("sh", "-ec", load + "; exec \"$@\"", "sh");
+    }
+
     /** Follows the zone's members. If the local API server fails, this tries the others, and then throws. */
     public void follow(ControlMachine machine, Supplier<KubernetesClient> local, Instant now) throws IOException {
         Optional<Known> known = JsonFile.read(file(machine), Known.class);
-        known.ifPresent(last -> install(last.allowed(), now));
+        if (known.isPresent()) {
+            install(machine, known.get().allowed(), now);
+        }
         try {
             refresh(machine, local.get(), known, now);
         } catch (KubernetesClientException e) {
@@ -63,7 +78,7 @@ public final class EtcdFirewall {
         }
         EtcdSources sources = EtcdSources.read(client);
         Known next = new Known(members, sources.allowed(members, now));
-        install(next.allowed(), now);
+        install(machine, next.allowed(), now);
         if (!known.equals(Optional.of(next))) {
             JsonFile.write(file(machine), next);
         }
@@ -72,10 +87,13 @@ public final class EtcdFirewall {
         }
     }
 
-    private void install(List<String> allowed, Instant now) {
+    private void install(ControlMachine machine, List<String> allowed, Instant now) throws IOException {
         if (!allowed.equals(installed)
                 || Duration.between(installedAt, now).abs().compareTo(REINSTALL_INTERVAL) > 0) {
             Command.run(List.of("nft", "-f", "-"), REMOVAL + rules(allowed));
+            if (!allowed.equals(installed)) {
+                PrivateFile.write(script(machine), REMOVAL + rules(allowed));
+            }
             installed = allowed;
             installedAt = now;
         }
@@ -100,5 +118,10 @@ public final class EtcdFirewall {
 
     private static Path file(ControlMachine machine) {
         return machine.etcd().home().resolve("firewall.json");
+    }
+
+    /** It is outside the folder to which etcd can write. */
+    private static Path script(ControlMachine machine) {
+        return machine.folder().root().resolve("etcd-firewall.nft");
     }
 }

@@ -24,6 +24,17 @@ public record EtcdSpace(ControlMachine machine, long quotaBytes) {
         return Duration.ofMillis(round - Math.floorMod(now.toEpochMilli() - machine.number() * TURN_MILLIS, round));
     }
 
+    /** Discards earlier revisions once etcd is half full. They count against no quota, and the API server keeps them for minutes. */
+    public void limitHistory() throws IOException {
+        EtcdClient etcd = machine.etcd().localClient();
+        long fileBytes =
+                machine.etcd().data().resolve("member/snap/db").toFile().length();
+        if (fileBytes > quotaBytes / 2 && etcd.status().usedBytes() > quotaBytes / 2) {
+            etcd.compact();
+            LOG.info("event=etcd-history-discarded");
+        }
+    }
+
     public void maintain() throws IOException {
         EtcdClient etcd = machine.etcd().localClient();
         boolean isFull = etcd.alarms().equals(Set.of(EtcdClient.SPACE_ALARM));

@@ -3,11 +3,15 @@ package net.statemesh.launcher.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.health.Check;
 import net.statemesh.cli.health.HealthReport;
 import net.statemesh.cli.health.ZoneObserver;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.ControlRecord;
+import net.statemesh.launcher.control.Removal;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.program.MachineObserver;
 
@@ -31,7 +35,21 @@ public sealed interface StatusSource {
         @Override
         public HealthReport report() throws IOException {
             try (MachineObserver observer = new MachineObserver(TIMEOUT)) {
-                return observer.controlMachine(ControlMachine.read(folder));
+                ControlMachine machine = ControlMachine.read(folder);
+                HealthReport report = observer.controlMachine(machine);
+                if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED
+                        && report.checks().stream()
+                                .anyMatch(check -> check.fails() && check.name().equals("api"))
+                        && Removal.isConfirmed(machine)) {
+                    return HealthReport.of(
+                            report.zone(),
+                            List.of(Check.failing(
+                                    "machine",
+                                    machine.name(),
+                                    "It has been removed from the zone.",
+                                    "Run 'statemesh zone control reset' to uninstall its services.")));
+                }
+                return report;
             }
         }
     }
