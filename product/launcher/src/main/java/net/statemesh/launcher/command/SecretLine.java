@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.yaml.Encodings;
 import net.statemesh.launcher.LauncherErrors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +26,7 @@ final class SecretLine {
         try (InputStream in =
                 file.toString().equals("-") ? session.environment().in() : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            List<String> lines = UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replaceFirst("^\uFEFF", "")
+            List<String> lines = Encodings.text(bytes)
                     .lines()
                     .filter(line -> !line.isBlank())
                     .toList();
@@ -50,7 +45,7 @@ final class SecretLine {
                 LauncherErrors.BAD_OPTION,
                 "The file of " + option + " " + problem + ".",
                 List.of("accepted: a file with one line of up to " + MAX_BYTES
-                        + " bytes of UTF-8, or - for standard input"),
+                        + " bytes of UTF-8 or UTF-16, or - for standard input"),
                 List.of());
     }
 }

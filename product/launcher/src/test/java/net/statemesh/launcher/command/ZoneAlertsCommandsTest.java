@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -84,6 +85,14 @@ class ZoneAlertsCommandsTest {
                 .contains(message)
                 .doesNotContain("s3cret")
                 .endsWith("exit 1");
+    }
+
+    @Test
+    void fileOfPowerShellIsRead() throws IOException {
+        Path file = Files.writeString(
+                folder.root().resolve("the hook"), "\uFEFF" + URL + "\r\n", StandardCharsets.UTF_16LE);
+
+        assertThat(SecretLine.read(null, "--webhook-file", file)).isEqualTo(URL);
     }
 
     @Test
