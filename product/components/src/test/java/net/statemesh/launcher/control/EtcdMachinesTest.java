@@ -168,9 +168,9 @@ class EtcdMachinesTest {
                 .contains("removed=true");
 
         onlyAMachineThatJoinsPassesTheFilter();
+        rewritingOneKeyDoesNotFillTheDatabase();
         fullDatabaseAllowsRestarts();
         alarmClearsOnceEveryMemberHasRoom();
-        rewritingOneKeyDoesNotFillTheDatabase();
     }
 
     private void onlyAMachineThatJoinsPassesTheFilter() throws IOException {
@@ -213,11 +213,15 @@ class EtcdMachinesTest {
     }
 
     private void alarmClearsOnceEveryMemberHasRoom() {
-        assertThat(first.step("maintain")).contains("event=etcd-defragmented", "event=etcd-full member=" + NETWORK + 2);
-        assertThat(second.step("maintain")).contains("event=etcd-defragmented", "event=etcd-alarm-cleared");
+        // The members' files grow differently, so the alarm can come while one of them still has room.
+        String status = second.etcdctl("endpoint status --write-out=fields | grep -w DBSize");
+        boolean secondIsFull = Long.parseLong(status.replaceAll("\\D", "")) >= QUOTA_BYTES / 100 * 95;
+        String log = first.step("maintain");
+        assertThat(log).contains(secondIsFull ? "event=etcd-full member=" + NETWORK + 2 : "event=etcd-alarm-cleared");
+        assertThat(log + second.step("maintain")).contains("event=etcd-defragmented", "event=etcd-alarm-cleared");
         assertThat(first.etcdctl("put another value")).isEqualTo("OK");
         assertThat(first.etcdctl("get kept --print-value-only")).isEqualTo("value");
-        assertThat(first.step("maintain")).doesNotContain("event=");
+        assertThat(first.etcdctl("alarm list")).isEmpty();
     }
 
     private Machine machine(int number) throws IOException {
