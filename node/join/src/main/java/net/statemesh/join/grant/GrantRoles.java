@@ -7,10 +7,12 @@ import static net.statemesh.api.access.Rbac.rule;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.node.NodeGrant;
 
 /** The namespace of the grants, and the permissions that enrollment and enrolled nodes need. */
 public final class GrantRoles {
@@ -46,6 +48,20 @@ public final class GrantRoles {
                 rule("", "configmaps", "update")
                         .edit()
                         .withResourceNames(SystemNames.ZONE_CONFIG_MAP)
+                        .build()));
+        all.add(new LeaseBuilder()
+                .withNewMetadata()
+                .withNamespace(SystemNames.NAMESPACE)
+                .withName(SystemNames.EDGE_HEALTH)
+                .endMetadata()
+                .build());
+        all.addAll(role(
+                SystemNames.NAMESPACE,
+                "statemesh-edge-health",
+                NodeGrant.EDGE_GROUP,
+                rule("coordination.k8s.io", "leases", "patch")
+                        .edit()
+                        .withResourceNames(SystemNames.EDGE_HEALTH)
                         .build()));
         all.addAll(clusterRole(
                 "statemesh-enrollment",
