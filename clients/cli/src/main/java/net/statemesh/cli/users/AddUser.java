@@ -60,6 +60,9 @@ public final class AddUser implements Callable<Integer> {
             description = "URL at which the user reaches the API server (default: the URL that you use).")
     private @Nullable URI server;
 
+    @Option(names = "--renew", description = "Print new credentials if the user exists. The earlier ones stay valid.")
+    private boolean renews;
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -74,25 +77,32 @@ public final class AddUser implements Callable<Integer> {
         });
         try (ApiClient api = session.api()) {
             Users users = new Users(api);
-            if (users.find(name).isPresent()) {
+            boolean exists = users.find(name).isPresent();
+            if (exists && !renews) {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "User '" + name + "' already exists, and credentials cannot be shown again.",
-                        "to replace them: statemesh users revoke " + name + ", then add the user again");
+                        "to replace them: statemesh users revoke " + name + ", then add the user again",
+                        "to issue further ones: --renew");
             }
             String zone = Zone.settings(api).name();
             String publicAuthority = session.context().publicAuthority().orElse(null);
-            TokenAccounts.Issued issued = users.add(name, valid);
+            TokenAccounts.Issued issued = exists ? users.renew(name, valid) : users.add(name, valid);
             Kubeconfig own = api.who();
-            print(new UserCredentials(
-                    name,
-                    zone,
-                    Objects.requireNonNullElse(server, own.server()),
-                    own.authorityPem(),
-                    own.route().tlsName(),
-                    publicAuthority,
-                    issued.expires(),
-                    issued.bearer()));
+            print(
+                    exists,
+                    new UserCredentials(
+                            name,
+                            zone,
+                            Objects.requireNonNullElse(server, own.server()),
+                            own.authorityPem(),
+                            own.route().tlsName(),
+                            publicAuthority,
+                            issued.expires(),
+                            issued.bearer()));
+            if (exists) {
+                return 0;
+            }
             List<String> owned = users.find(name).map(Users.User::projects).orElse(List.of());
             session.console()
                     .progress(
@@ -115,9 +125,10 @@ public final class AddUser implements Callable<Integer> {
         return TokenAccounts.problem(valid, server);
     }
 
-    private void print(UserCredentials credentials) {
+    private void print(boolean isRenewed, UserCredentials credentials) {
         Console console = session.console();
-        console.done("added    user " + name + ", valid until " + credentials.expires());
+        console.done(
+                (isRenewed ? "renewed  user " : "added    user ") + name + ", valid until " + credentials.expires());
         console.progress("  The credentials are shown only once. The user passes them to: statemesh login");
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()

@@ -54,6 +54,10 @@ record Users(ApiClient api) {
         return accounts().create(name, Map.of(LABEL, "true"), valid, uid -> {});
     }
 
+    TokenAccounts.Issued renew(String name, Duration valid) {
+        return accounts().issue(name, valid);
+    }
+
     /** Returns whether the user was also blocked, because they could otherwise sign in again with their wallet or at the OIDC provider. */
     boolean revoke(String name) {
         boolean signsIn = UserNames.isWallet(name)

@@ -68,20 +68,25 @@ public record TokenAccounts(ApiClient api, String namespace) {
         String uid = api.create(accounts(), account).at("/metadata/uid").asText();
         try {
             prepare.accept(uid);
-            ObjectNode request = object("authentication.k8s.io/v1", "TokenRequest", name);
-            request.putObject("spec").put("expirationSeconds", valid.toSeconds());
-            JsonNode status = api.create(account(name) + "/token", request).path("status");
-            Issued issued = new Issued(
-                    status.path("token").asText(),
-                    status.path("expirationTimestamp").asText());
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
-            patch.withObject("/metadata/annotations").put(EXPIRES, issued.expires());
-            api.mergePatch(account(name), patch);
-            return issued;
+            return issue(name, valid);
         } catch (StateMeshException e) {
             delete(name);
             throw e;
         }
+    }
+
+    /** Issues a token for an existing account. Its earlier tokens stay valid. */
+    public Issued issue(String name, Duration valid) {
+        ObjectNode request = object("authentication.k8s.io/v1", "TokenRequest", name);
+        request.putObject("spec").put("expirationSeconds", valid.toSeconds());
+        JsonNode status = api.create(account(name) + "/token", request).path("status");
+        Issued issued = new Issued(
+                status.path("token").asText(),
+                status.path("expirationTimestamp").asText());
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(EXPIRES, issued.expires());
+        api.mergePatch(account(name), patch);
+        return issued;
     }
 
     public void delete(String name) {
