@@ -80,6 +80,10 @@ public final class CertificateAuthority {
         }
     }
 
+    public static CertificateAuthority of(Identity root, Clock clock, SecureRandom random) {
+        return new CertificateAuthority(root, clock, random);
+    }
+
     /** Reads a CA that {@link #store} wrote. */
     public static CertificateAuthority load(Path certificateFile, Path keyFile, Clock clock, SecureRandom random) {
         return new CertificateAuthority(Identity.load(certificateFile, keyFile), clock, random);

@@ -75,6 +75,16 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         return Subject.of(certificate());
     }
 
+    /** Checks only the signature of the leaf. */
+    public boolean isIssuedBy(X509Certificate authority) {
+        try {
+            certificate().verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
     /** Returns whether two thirds of the lifetime have passed, so that renewal is due. */
     public boolean expiresSoon(Instant now) {
         Instant start = certificate().getNotBefore().toInstant();

@@ -23,6 +23,10 @@ public record Kubeconfig(
         String name, String user, URI server, X509Certificate authority, Identity client, String namespace) {
     /** Returns the YAML, which contains the private key and must stay secret. */
     public String render() {
+        return render(List.of(authority));
+    }
+
+    private String render(List<X509Certificate> trusted) {
         return Serialization.asYaml(new ConfigBuilder()
                 .withApiVersion("v1")
                 .withKind("Config")
@@ -30,7 +34,7 @@ public record Kubeconfig(
                 .withName(name)
                 .withNewCluster()
                 .withServer(server.toString())
-                .withCertificateAuthorityData(base64(PemFiles.text(List.of(authority))))
+                .withCertificateAuthorityData(base64(PemFiles.text(trusted)))
                 .endCluster()
                 .endCluster()
                 .addNewUser()
@@ -54,7 +58,12 @@ public record Kubeconfig(
 
     /** Writes the file atomically with mode 0600. */
     public void store(Path file) {
-        IdentityFiles.write(file, render().getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
+        store(file, List.of(authority));
+    }
+
+    /** Trusts these CAs instead of {@link #authority}, as a rotation requires. */
+    public void store(Path file, List<X509Certificate> trusted) {
+        IdentityFiles.write(file, render(trusted).getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
     }
 
     @Override

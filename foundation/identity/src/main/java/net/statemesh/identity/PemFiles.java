@@ -101,7 +101,7 @@ public final class PemFiles {
                 : Optional.empty();
     }
 
-    static List<X509Certificate> parseCertificates(byte[] pem) throws GeneralSecurityException {
+    public static List<X509Certificate> parseCertificates(byte[] pem) throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem)).stream()
                 .map(X509Certificate.class::cast)
                 .toList();

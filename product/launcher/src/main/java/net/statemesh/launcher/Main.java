@@ -35,6 +35,7 @@ import net.statemesh.launcher.command.NodeLeaveCommand;
 import net.statemesh.launcher.command.NodePreflightCommand;
 import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
+import net.statemesh.launcher.command.NodeTrustCommand;
 import net.statemesh.launcher.command.NodeUpgradeCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.SupportBundleCommand;
@@ -52,6 +53,7 @@ import net.statemesh.launcher.command.ZoneInstallCommand;
 import net.statemesh.launcher.command.ZoneInviteCommand;
 import net.statemesh.launcher.command.ZoneJoinCommand;
 import net.statemesh.launcher.command.ZoneRestoreCommand;
+import net.statemesh.launcher.command.ZoneRotateCommands;
 import net.statemesh.launcher.command.ZoneUninstallCommand;
 import net.statemesh.launcher.command.ZoneUpgradeCommand;
 import net.statemesh.launcher.person.Surroundings;
@@ -181,6 +183,7 @@ public final class Main {
                         CommandEntry.leaf(
                                 "upgrade", "Upgrade the control machines, one at a time.", ZoneUpgradeCommand::new),
                         ZoneControlCommands.entry(),
+                        ZoneRotateCommands.entry(),
                         ZoneEdgeCommands.entry(),
                         ZoneAlertsCommands.entry(),
                         CommandEntry.leaf(
@@ -223,6 +226,7 @@ public final class Main {
                                 "revoke",
                                 "Remove a node from the zone, or withdraw its invitation.",
                                 NodeRevokeCommand::new),
+                        CommandEntry.leaf("trust", "Trust the new CA of this machine's zone.", NodeTrustCommand::new),
                         CommandEntry.leaf(
                                 "shield",
                                 "Filter packet floods on the external interface of a router's machine.",

@@ -44,5 +44,8 @@ public final class ClusterErrors {
     /** The upgrade of another control machine has failed. */
     public static final ErrorCode UPGRADE_FAILED = new ErrorCode("SM-CLUSTER-017", ErrorKind.PLATFORM);
 
+    /** A step of a key rotation is not possible now, or with this input. */
+    public static final ErrorCode ROTATION_REFUSED = new ErrorCode("SM-CLUSTER-020", ErrorKind.USER);
+
     private ClusterErrors() {}
 }

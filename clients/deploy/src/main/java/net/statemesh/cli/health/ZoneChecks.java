@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Judges the master's Lease, the volumes and the zone's backups. Pure. */
-final class ZoneChecks {
+public final class ZoneChecks {
     private static final Duration MAX_LEASE_AGE = Duration.ofSeconds(30);
     private static final Duration MAX_PENDING = Duration.ofMinutes(2);
     private static final Duration MAX_BACKUP_DELAY = Duration.ofHours(1);
@@ -61,8 +61,8 @@ final class ZoneChecks {
                 .toleratedIf(!phase.equals("Unavailable")));
     }
 
-    /** @param status the data of the ConfigMap {@code zone-backup} */
-    static Check backup(JsonNode status, Instant now) {
+    /** Judges the data of the ConfigMap {@code zone-backup}. */
+    public static Check backup(JsonNode status, Instant now) {
         if (status.isEmpty()) {
             return Check.warning(
                     "backup",
@@ -72,11 +72,7 @@ final class ZoneChecks {
         }
         String remedy = "Run 'statemesh zone backup --status' on a control machine.";
         if (status.has("error")) {
-            return Check.failing(
-                    "backup",
-                    "",
-                    "The last backup failed: " + status.get("error").asText(),
-                    remedy);
+            return Check.failing("backup", "", status.get("error").asText(), remedy);
         }
         if (!isWithin(status.path("nextDue"), MAX_BACKUP_DELAY, now)
                 && !isWithin(status.path("heartbeat"), MAX_BACKUP_SILENCE, now)) {
@@ -90,6 +86,18 @@ final class ZoneChecks {
                 "backup",
                 "",
                 "The last backup succeeded at " + status.get("lastSuccess").asText() + ".");
+    }
+
+    /** @param rotation the data of the ConfigMap {@code key-rotation} */
+    static Optional<Check> rotation(JsonNode rotation) {
+        return rotation.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Check.warning(
+                        "rotation",
+                        "",
+                        "A rotation of the zone's keys is in the phase "
+                                + rotation.path("phase").asText() + ", and the old keys may still be accepted.",
+                        "Run 'statemesh zone rotate status' on a control machine."));
     }
 
     /** Returns false for a missing time. */

@@ -50,6 +50,7 @@ public record ZoneObserver(ApiClient api) {
             checks.add(NodeChecks.versions(
                     nodes, api.get("/version").path("gitVersion").asText(), reports.releases()));
             checks.addAll(UpgradeChecks.of(api.list(UpgradeChecks.RECORDS), members, nodes, now));
+            ZoneChecks.rotation(data("key-rotation")).ifPresent(checks::add);
             JsonNode backup = data("zone-backup");
             if (!backup.isEmpty() || !settings.path("domain").asText().endsWith(".localhost")) {
                 checks.add(ZoneChecks.backup(backup, now));

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import net.statemesh.api.error.ErrorKind;
@@ -54,18 +55,22 @@ public final class EnrollmentClient {
             "synchronize this machine's clock, then run the command again: timedatectl set-ntp true";
 
     private final List<URI> servers;
-    private final X509Certificate authority;
+    private final List<X509Certificate> authorities;
     private final InstantSource clock;
 
     public EnrollmentClient(List<URI> servers, X509Certificate authority, InstantSource clock) {
+        this(servers, List.of(authority), clock);
+    }
+
+    public EnrollmentClient(List<URI> servers, List<X509Certificate> authorities, InstantSource clock) {
         this.servers = List.copyOf(servers);
-        this.authority = authority;
+        this.authorities = List.copyOf(authorities);
         this.clock = clock;
     }
 
     /** Fails unless the zone would accept the invitation and both clocks agree. */
     public ZoneProfile check(Messages.Check request) {
-        Messages.Checked checked = call(Messages.Check.PATH, request, Messages.Checked.class);
+        Messages.Checked checked = call(Messages.Check.PATH, _ -> request, Messages.Checked.class);
         Duration skew = Duration.between(checked.time(), clock.instant());
         if (skew.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             throw EnrollmentErrors.error(
@@ -84,6 +89,10 @@ public final class EnrollmentClient {
 
     public Messages.Enrolled renew(Messages.Renew request, SigningKey nodeKey) {
         return callSigned(Messages.Renew.PATH, request, nodeKey, Messages.Enrolled.class);
+    }
+
+    Messages.Trusted trust(Messages.Trust request, SigningKey nodeKey) {
+        return callSigned(Messages.Trust.PATH, request, nodeKey, Messages.Trusted.class);
     }
 
     public void leave(Messages.Leave request, SigningKey nodeKey) {
@@ -124,16 +133,15 @@ public final class EnrollmentClient {
     }
 
     private <T> T callSigned(String path, Record request, SigningKey nodeKey, Class<T> type) {
-        return call(path, SignedRequest.of(request, path, authority, nodeKey), type);
+        return call(path, authority -> SignedRequest.of(request, path, authority, nodeKey), type);
     }
 
-    private <T> T call(String path, Record request, Class<T> type) {
+    private <T> T call(String path, Function<X509Certificate, Record> request, Class<T> type) {
         List<String> evidence = new ArrayList<>();
         boolean outsideValidity = false;
         for (URI server : servers) {
             try {
-                return EnrollmentJson.read(
-                        postUntilAnswered(server.resolve(path), EnrollmentJson.write(request)), type);
+                return EnrollmentJson.read(postWithEitherAuthority(server.resolve(path), request), type);
             } catch (IOException e) {
                 Throwable cause = rootCause(e);
                 outsideValidity |= cause instanceof CertificateExpiredException
@@ -159,16 +167,30 @@ public final class EnrollmentClient {
                 evidence,
                 List.of(
                         "allow connections to that port in the firewalls of both machines, then run the command again",
-                        "on a control machine: statemesh host status"));
+                        "on a control machine: statemesh host status",
+                        "if the zone has rotated its CA, use a new invitation, or on an enrolled machine: statemesh node trust FILE"));
+    }
+
+    /** A request is signed for the CA of its server, which during a rotation can be the old or the new one. */
+    private String postWithEitherAuthority(URI url, Function<X509Certificate, Record> request) throws IOException {
+        IOException failure = new IOException("this machine trusts no CA");
+        for (X509Certificate authority : authorities) {
+            try {
+                return postUntilAnswered(url, authority, EnrollmentJson.write(request.apply(authority)));
+            } catch (SSLHandshakeException e) {
+                failure = e;
+            }
+        }
+        throw failure;
     }
 
     /**
      * The server closes a connection whose request takes too long, as the first TLS handshake of a slow machine can.
      * The next handshake finds the cryptography loaded, and every operation can be repeated.
      */
-    private String postUntilAnswered(URI url, String request) throws IOException {
+    private String postUntilAnswered(URI url, X509Certificate authority, String request) throws IOException {
         return new Retry(MAX_ATTEMPTS, e -> e instanceof IOException failure && wasClosedByServer(failure))
-                .call(() -> post(url, request));
+                .call(() -> post(url, authority, request));
     }
 
     /** The subclasses of SocketException report that no connection was established. */
@@ -179,7 +201,7 @@ public final class EnrollmentClient {
                 || Stream.of(cause.getSuppressed()).anyMatch(SocketException.class::isInstance);
     }
 
-    private String post(URI url, String request) throws IOException {
+    private String post(URI url, X509Certificate authority, String request) throws IOException {
         try (HttpCall call = new HttpCall(url, Proxy.NO_PROXY, CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)) {
             call.tls(Tls.context("TLSv1.3", null, Tls.trust(List.of(authority))).getSocketFactory())
                     .withoutRedirects()

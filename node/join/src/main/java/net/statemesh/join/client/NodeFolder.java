@@ -98,7 +98,11 @@ public record NodeFolder(Path path) {
     }
 
     public void trust(X509Certificate zoneAuthority) throws IOException {
-        PemFiles.publishCertificates(authority(), List.of(zoneAuthority));
+        trust(List.of(zoneAuthority));
+    }
+
+    public void trust(List<X509Certificate> zoneAuthorities) throws IOException {
+        PemFiles.publishCertificates(authority(), zoneAuthorities);
         write(kubeconfig(), """
                 apiVersion: v1
                 kind: Config
@@ -114,10 +118,14 @@ public record NodeFolder(Path path) {
      * or if either is damaged or two thirds expired.
      */
     public State store(Messages.Enrolled enrolled, Instant now) throws IOException {
+        return store(enrolled, now, false);
+    }
+
+    State store(Messages.Enrolled enrolled, Instant now, boolean replaces) throws IOException {
         State state = new State(FORMAT, enrolled.zone(), enrolled.grant());
         Optional<State> before = state();
         boolean sameGrant = before.map(State::grant).equals(Optional.of(state.grant()));
-        if (!sameGrant || !isFresh(servingCertificate(), now) || !isFresh(clientCertificate(), now)) {
+        if (replaces || !sameGrant || !isFresh(servingCertificate(), now) || !isFresh(clientCertificate(), now)) {
             write(servingCertificate(), enrolled.servingCertificate());
             write(clientCertificate(), enrolled.clientCertificate());
         }
@@ -129,19 +137,25 @@ public record NodeFolder(Path path) {
 
     /** Asks the zone for its profile and for new certificates, and {@linkplain #store stores} them. */
     public State renew(State state, SigningKey nodeKey) throws IOException {
-        Messages.Renew request =
-                new Messages.Renew(state.grant().name(), state.grant().id(), certificateRequest());
-        return store(client(state.zone()).renew(request, nodeKey), Instant.now());
+
+        return store(client(state.zone()).renew(renewal(state), nodeKey), Instant.now());
+    }
+
+    Messages.Renew renewal(State state) throws IOException {
+        return new Messages.Renew(state.grant().name(), state.grant().id(), certificateRequest());
     }
 
     /** A client for the zone's control machines, in random order to spread the load. */
     public EnrollmentClient client(ZoneProfile zone) {
+        return client(zone, PemFiles.readCertificates(authority()));
+    }
+
+    static EnrollmentClient client(ZoneProfile zone, List<X509Certificate> authorities) {
         List<URI> servers = zone.controlMachines().stream()
                 .map(ZoneProfile.Control::enrollmentUrl)
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(servers);
-        return new EnrollmentClient(
-                servers, PemFiles.readCertificates(authority()).getFirst(), Clock.systemUTC());
+        return new EnrollmentClient(servers, authorities, Clock.systemUTC());
     }
 
     private boolean isFresh(Path certificate, Instant now) {

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.protocol;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.error.ErrorCode;
+import net.statemesh.machine.Sha256;
 
 /**
  * The bodies of the protocol. Each request is a POST to its path, and all except {@link Check} travel in a
@@ -52,6 +55,22 @@ public final class Messages {
     /** The response to {@link Enroll} and {@link Renew}. The certificates are in PEM format. */
     public record Enrolled(
             ZoneProfile zone, NodeAssignment grant, String clientCertificate, String servingCertificate) {}
+
+    /**
+     * Reports the CAs that the sender's services use.
+     *
+     * @param digest of their PEM text; empty while the machine is changing them
+     */
+    public record Trust(String name, String grantId, String digest) {
+        public static final String PATH = "/v1/trust";
+
+        public static String digestOf(String authorities) {
+            return HexFormat.of().formatHex(Sha256.of(authorities.getBytes(StandardCharsets.US_ASCII)));
+        }
+    }
+
+    /** The response to {@link Trust}: the CAs to use from now on, with the issuing one last, or an empty text. */
+    public record Trusted(String authorities) {}
 
     /** Revokes the sender's own grant. The response repeats the request. */
     public record Leave(String name, String grantId) {

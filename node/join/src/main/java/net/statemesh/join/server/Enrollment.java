@@ -56,7 +56,7 @@ public final class Enrollment {
 
     private final KubernetesClient client;
     private final GrantStore store;
-    private final CertificateAuthority authority;
+    private final EnrollmentAuthorities authorities;
     private final Supplier<ZoneProfile> zone;
     private final InstantSource clock;
     private final Optional<EdgeEnrollment> edges;
@@ -74,10 +74,19 @@ public final class Enrollment {
             Supplier<ZoneProfile> zone,
             InstantSource clock,
             Optional<EdgeEnrollment> edges) {
+        this(client, EnrollmentAuthorities.of(authority), zone, clock, edges);
+    }
+
+    public Enrollment(
+            KubernetesClient client,
+            EnrollmentAuthorities authorities,
+            Supplier<ZoneProfile> zone,
+            InstantSource clock,
+            Optional<EdgeEnrollment> edges) {
         this.edges = edges;
         this.client = client;
         this.store = new GrantStore(client);
-        this.authority = authority;
+        this.authorities = authorities;
         this.zone = zone;
         this.clock = clock;
     }
@@ -104,7 +113,8 @@ public final class Enrollment {
 
     private String signer(String path, String body) {
         try {
-            return EnrollmentJson.read(body, SignedRequest.class).signer(path, authority.certificate());
+            return EnrollmentJson.read(body, SignedRequest.class)
+                    .signer(path, authorities.trusted().getFirst());
         } catch (IOException | IllegalArgumentException | StateMeshException _) {
             return "";
         }
@@ -116,10 +126,11 @@ public final class Enrollment {
             return check(EnrollmentJson.read(body, Messages.Check.class));
         }
         SignedRequest signed = EnrollmentJson.read(body, SignedRequest.class);
-        String nodeKey = signed.signer(path, authority.certificate());
+        String nodeKey = signed.signer(path, authorities.trusted().getFirst());
         return switch (path) {
             case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
             case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
+            case Messages.Trust.PATH -> trust(EnrollmentJson.read(signed.payload(), Messages.Trust.class), nodeKey);
             case Messages.Leave.PATH -> leave(EnrollmentJson.read(signed.payload(), Messages.Leave.class), nodeKey);
             case UpgradeReport.PATH -> upgrade(EnrollmentJson.read(signed.payload(), UpgradeReport.class), nodeKey);
             case Messages.Alerts.PATH ->
@@ -223,6 +234,12 @@ public final class Enrollment {
         return issue(entry, CertificateRequest.parse(request.certificateRequest()));
     }
 
+    private Messages.Trusted trust(Messages.Trust request, String nodeKey) {
+        MachineEntry entry = EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
+        EnrollmentRules.requireNotRevoked(entry);
+        return authorities.answer(client, entry, request.digest());
+    }
+
     private Messages.Alerts setWebhook(Messages.Alerts request, String nodeKey) {
         MachineEntry entry = EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
         EnrollmentRules.requireNotRevoked(entry);
@@ -277,7 +294,7 @@ public final class Enrollment {
 
     private String sign(
             CertificateRequest key, Subject subject, AlternativeNames names, Usage usage, Duration lifetime) {
-        return PemFiles.text(List.of(authority.sign(key, subject, names, usage, lifetime)));
+        return PemFiles.text(List.of(authorities.issuer().sign(key, subject, names, usage, lifetime)));
     }
 
     private Optional<MachineEntry> find(String name) {

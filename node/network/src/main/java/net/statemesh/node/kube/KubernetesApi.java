@@ -112,6 +112,11 @@ public final class KubernetesApi implements NodeApi {
         watches.followHealth(listener);
     }
 
+    /** The listener must not block. */
+    public void followOwnNode(Consumer<Node> listener) {
+        watches.followOwnNode(listener);
+    }
+
     /** Calls {@code wake} at least once when this enrolled node must run its storage service. It must not block. */
     public void followStorageWakeup(Runnable wake) {
         watches.followStorageWakeup(wake);

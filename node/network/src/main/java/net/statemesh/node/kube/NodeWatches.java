@@ -126,6 +126,12 @@ final class NodeWatches implements AutoCloseable {
         follow(informer, () -> {});
     }
 
+    void followOwnNode(Consumer<Node> listener) {
+        SharedIndexInformer<Node> informer = client.nodes().withName(nodeName).runnableInformer(0);
+        informer.addEventHandler(new Handler<>(listener, _ -> {}));
+        follow(informer, () -> {});
+    }
+
     void followStorageWakeup(Runnable wake) {
         SharedIndexInformer<ConfigMap> informer = client.configMaps()
                 .inNamespace(VolumeNames.KEY_NAMESPACE)

@@ -17,6 +17,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.client.ApiBalancer;
 import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.client.NodeTrust;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.folder.NodePaths;
@@ -91,6 +92,10 @@ final class EdgeProgram implements Program {
                         paths.node().renew(EdgeMachine.read(paths).state(), KeyFile.read(paths.nodeKey()));
                 balancers.forEach(balancer -> balancer.use(state.zone().inMesh(balancer.port())));
                 apply(EdgeMachine.fetch(paths, state));
+                new NodeTrust(paths.node()).follow(state, KeyFile.read(paths.nodeKey()), (renewed, added, removed) -> {
+                    new TrustRestarts(paths).run(renewed, added, removed);
+                    apply(EdgeMachine.fetch(paths, renewed));
+                });
             } catch (StateMeshException e) {
                 if (e.code().equals(EnrollmentErrors.REVOKED)) {
                     retire();

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -28,10 +29,12 @@ import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;
+import net.statemesh.join.server.EnrollmentAuthorities;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
+import net.statemesh.launcher.control.KeyRotation;
 import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.control.Revocations;
@@ -104,6 +107,12 @@ final class EnrollmentProgram implements Program {
         Clock clock = Clock.systemUTC();
         CertificateAuthority authority = CertificateAuthority.load(
                 folder.certificate(ZonePki.ZONE_CA), folder.key(ZonePki.ZONE_CA), clock, new SecureRandom());
+        EnrollmentAuthorities authorities = new EnrollmentAuthorities(
+                KeyRotation.unfinishedIn(folder)
+                        .flatMap(rotation -> rotation.issuer(clock))
+                        .orElse(authority),
+                authority.identity().chain(),
+                () -> isRotating(folder));
         ZoneKey meshKey = ControlMesh.readSigningKey(machine.sharedSecrets().resolve("mesh.key"))
                 .zoneKey();
         Config access = KubeconfigAccess.of(options);
@@ -117,7 +126,7 @@ final class EnrollmentProgram implements Program {
                 })) {
             Enrollment enrollment = new Enrollment(
                     client,
-                    authority,
+                    authorities,
                     () -> profile(client, machine, meshKey),
                     clock,
                     Optional.of(edges(client, folder, clock)));
@@ -133,6 +142,14 @@ final class EnrollmentProgram implements Program {
                             () -> deny(machine, Objects.requireNonNull(revoked.get())))) {
                 life.untilSignalled();
             }
+        }
+    }
+
+    private static boolean isRotating(ZoneFolder folder) {
+        try {
+            return KeyRotation.unfinishedIn(folder).isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

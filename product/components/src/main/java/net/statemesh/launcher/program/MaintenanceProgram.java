@@ -20,6 +20,7 @@ import net.statemesh.launcher.control.ControlPlane;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.control.ControlReleases;
+import net.statemesh.launcher.control.RotationFollower;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
@@ -85,6 +86,10 @@ final class MaintenanceProgram implements Program {
                                     .follow();
                             return UPGRADE_INTERVAL;
                         });
+                Daemon _ = Daemon.start(
+                        "key-rotation",
+                        Set.of(IOException.class, StateMeshException.class, KubernetesClientException.class),
+                        () -> new RotationFollower(MaintenanceProgram::plane, folder).follow(administrator::get));
                 Parts _ = DatastoreMaintenance.start(folder, administrator);
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     LogRotation.rotate(folder.ingress());

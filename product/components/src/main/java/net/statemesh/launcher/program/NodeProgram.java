@@ -19,6 +19,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.join.client.ApiBalancer;
 import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.client.NodeTrust;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
@@ -97,6 +98,7 @@ final class NodeProgram implements Program {
         Optional<Path> storage = Optional.ofNullable(options.text("--storage")).map(Path::of);
         AtomicBoolean needsStorage =
                 new AtomicBoolean(storage.map(Files::exists).orElse(true));
+        RenewalWakeup wakeup = new RenewalWakeup();
         try (RoleLife life = new RoleLife();
                 Daemon _ = HealthAssembly.onNode(folder, state.grant().name());
                 Daemon _ = UpgradePoller.start();
@@ -106,7 +108,7 @@ final class NodeProgram implements Program {
                 Daemon _ = Daemon.start(
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
-                        () -> renew(folder, nodeKey, balancer));
+                        () -> wakeup.await(renew(folder, nodeKey, balancer)));
                 Daemon _ = Daemon.start("registry-mirrors", Set.of(IOException.class), () -> {
                     new RegistryMirrors(folder).preferReachable(state(folder).zone(), RegistryTokens.PORT);
                     return PROBE_INTERVAL;
@@ -120,8 +122,12 @@ final class NodeProgram implements Program {
                                     "health-member",
                                     Set.of(IOException.class),
                                     () -> runMember(
-                                            folder, state.grant(), options.file("--state"), fence, needsStorage))
-                            ::closeAndWait);
+                                            folder,
+                                            state.grant(),
+                                            options.file("--state"),
+                                            fence,
+                                            needsStorage,
+                                            wakeup))::closeAndWait);
             if (options.text("--kvm") != null) {
                 member.keep(KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"))::closeAndWait);
             }
@@ -143,12 +149,18 @@ final class NodeProgram implements Program {
         ZoneProfile zone = folder.renew(state(folder), nodeKey).zone();
         balancer.use(zone.inMesh(NodeFolder.API_PORT));
         ChainUrls.update(Objects.requireNonNull(folder.path().getParent()), zone);
+        new NodeTrust(folder).follow(state(folder), nodeKey, new TrustRestarts(NodePaths.MACHINE));
         return RENEWAL_INTERVAL;
     }
 
     /** Fails until the mesh address exists. Heartbeats continue while the API client is replaced for a new certificate. */
     private static Duration runMember(
-            NodeFolder folder, NodeAssignment grant, Path state, KubeletFence fence, AtomicBoolean needsStorage)
+            NodeFolder folder,
+            NodeAssignment grant,
+            Path state,
+            KubeletFence fence,
+            AtomicBoolean needsStorage,
+            RenewalWakeup wakeup)
             throws IOException, InterruptedException {
         try (MemberLoop member = new MemberLoop(
                 grant.name(),
@@ -162,6 +174,7 @@ final class NodeProgram implements Program {
                 try (KubernetesApi api = KubernetesApi.open(grant.name(), folder.kubeconfig());
                         Daemon _ = runtime.reportTo(api)) {
                     api.followHealth(member::follow);
+                    api.followOwnNode(wakeup::observe);
                     if (!needsStorage.get()) {
                         api.followStorageWakeup(() -> needsStorage.set(true));
                     }

@@ -63,8 +63,14 @@ public record ControlJoin(String address, boolean behindNat, Optional<String> ma
     private ControlMachine begin(ZoneFolder folder, UnpackedBackup backup) throws IOException {
         ControlMachine source = backup.source();
         AddressCheck.requireUsable(address, source.addresses().range());
+        if (KeyRotation.unfinishedIn(source.folder()).isPresent()) {
+            throw duringRotation("the backup was taken during a rotation of the zone's keys.");
+        }
         ControlPki.ensure(source, List.of(), setup.plane().clock());
         try (KubernetesClient remote = client(source, contact(source))) {
+            if (!new RotationStore(remote).read().isEmpty()) {
+                throw duringRotation("the zone is rotating its keys.");
+            }
             List<ControlMember> members = ControlMembers.read(remote);
             ControlMember self = MemberRules.admit(
                     members, machineName.orElse(ControlMachine.hostName()), address, source.addresses());
@@ -153,5 +159,9 @@ public record ControlJoin(String address, boolean behindNat, Optional<String> ma
 
     private static KubernetesClient client(ControlMachine machine, ControlMember contact) {
         return RoleClient.of(contact.apiUrl(), machine.folder().pki(), ZoneIdentity.ADMIN.name());
+    }
+
+    private static StateMeshException duringRotation(String sentence) {
+        return MemberRules.refused(sentence, "join with a backup that was taken after: statemesh zone rotate finish");
     }
 }

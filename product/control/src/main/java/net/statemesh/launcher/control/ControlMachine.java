@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import net.statemesh.api.ControlAddresses;
@@ -161,15 +162,15 @@ public record ControlMachine(ZoneFolder folder, ControlRecord record) {
     /** Writes the kubeconfig with which an identity reaches the local API server, and returns its path. */
     public Path kubeconfig(String identity) {
         Path file = folder.pki().resolve(identity + ".kubeconfig");
+        List<X509Certificate> trusted = PemFiles.readCertificates(folder.certificate(ZonePki.ZONE_CA));
         new Kubeconfig(
                         settings().name(),
                         identity,
                         URI.create(LOCAL_API),
-                        PemFiles.readCertificates(folder.certificate(ZonePki.ZONE_CA))
-                                .getFirst(),
+                        trusted.getFirst(),
                         Identity.load(folder.certificate(identity), folder.key(identity)),
                         "default")
-                .store(file);
+                .store(file, trusted);
         return file;
     }
 }

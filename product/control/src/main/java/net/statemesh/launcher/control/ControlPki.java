@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.checks.ClockCheck;
@@ -23,7 +24,7 @@ import net.statemesh.launcher.pki.ZonePki;
 
 /** The CAs and keys that all control machines of a zone share, and the certificates that each machine issues to itself. */
 public final class ControlPki {
-    private static final List<String> SHARED_PAIRS = List.of(
+    static final List<String> SHARED_PAIRS = List.of(
             ZonePki.ZONE_CA,
             ZonePki.PUBLIC_CA,
             EtcdServer.AUTHORITY,
@@ -52,6 +53,10 @@ public final class ControlPki {
         } else {
             requireSharedFiles(machine.folder());
         }
+        Optional<KeyRotation> rotation = KeyRotation.unfinishedIn(machine.folder());
+        if (rotation.isPresent()) {
+            rotation.get().writeFiles(machine.folder());
+        }
         Path authority = machine.folder().certificate(ZonePki.ZONE_CA);
         if (Files.exists(authority)) {
             requirePlausible(
@@ -64,7 +69,9 @@ public final class ControlPki {
                 machine.record().self().apiUrl(),
                 clock,
                 random);
-        pki.ensure(signedBy(ZonePki.ZONE_CA, identities));
+        pki.ensure(
+                signedBy(ZonePki.ZONE_CA, identities),
+                identity -> rotation.flatMap(keys -> keys.issuerOf(identity, clock)));
         for (String other :
                 List.of(EtcdServer.AUTHORITY, KubernetesServers.PROXY_AUTHORITY, KubernetesServers.TOKEN_SIGNER)) {
             pki.ensureSeparateAuthority(other, signedBy(other, identities));

@@ -134,11 +134,14 @@ public record ControlPlane(
 
     /** A process reads its certificates at startup, so they are part of its revision. */
     static Service service(ControlMachine machine, ControlComponent component) throws IOException {
-        return component
+        Service service = component
                 .configure()
                 .reading(component.identities().stream()
                         .map(identity -> machine.folder().certificate(identity.name()))
                         .toArray(Path[]::new));
+        return KeyRotation.in(machine.folder())
+                .map(rotation -> rotation.marked(service))
+                .orElse(service);
     }
 
     void awaitReady(ControlComponent component) throws IOException {

@@ -20,6 +20,7 @@ import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.GrantStore;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.KeyRotation;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.RegionRecord;
 import net.statemesh.launcher.pki.ZoneIdentity;
@@ -69,6 +70,9 @@ public record ControlMesh(ControlMachine machine) implements ControlComponent {
         ZoneAddresses addresses =
                 ZoneAddresses.parse("--range", machine.record().range());
         folder().ensureKey();
+        if (KeyRotation.unfinishedIn(machine.folder()).isPresent() && Files.exists(folder().configFile())) {
+            folder().replaceZoneKey(readSigningKey(keyFile).zoneKey());
+        }
         folder().configure(new MeshConfig(
                 machine.name(),
                 Ipv4Range.of(machine.meshAddress()),

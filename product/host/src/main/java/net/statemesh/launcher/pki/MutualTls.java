@@ -2,7 +2,6 @@
 package net.statemesh.launcher.pki;
 
 import java.nio.file.Path;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
@@ -33,6 +32,6 @@ public final class MutualTls {
         return Tls.context(
                 "TLS",
                 identity == null ? null : Tls.keys(identity.key(), identity.chain()),
-                Tls.trust(List.of(PemFiles.readCertificates(authority).getFirst())));
+                Tls.trust(PemFiles.readCertificates(authority)));
     }
 }

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -71,6 +73,13 @@ public final class ZonePki {
      * @return names of the identities that changed
      */
     public List<String> ensure(List<ZoneIdentity> processes) throws IOException {
+        return ensure(processes, _ -> Optional.empty());
+    }
+
+    /** @param successor returns the next zone CA for an identity that a rotation has moved to it */
+    public List<String> ensure(
+            List<ZoneIdentity> processes, Function<ZoneIdentity, Optional<CertificateAuthority>> successor)
+            throws IOException {
         Files.createDirectories(
                 folder.pki(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         CertificateAuthority authority = authority(ZONE_CA, "StateMesh zone " + zone, List.of());
@@ -80,15 +89,16 @@ public final class ZonePki {
                 Stream.concat(Stream.of(zone), RegionRecord.in(folder).map(RegionRecord::region).stream())
                         .map(name -> name + "." + domain)
                         .toList());
-        PemFiles.publishCertificates(folder.caCertificate(), List.of(publicAuthority.certificate()));
+        PemFiles.publishCertificates(
+                folder.caCertificate(), publicAuthority.identity().chain());
         List<String> changed = new ArrayList<>();
         for (ZoneIdentity wanted :
                 Stream.concat(Stream.of(ZoneIdentity.ADMIN), processes.stream()).toList()) {
-            if (ensure(authority, wanted)) {
+            if (ensure(successor.apply(wanted).orElse(authority), wanted)) {
                 changed.add(wanted.name());
             }
         }
-        writeKubeconfig(authority.certificate());
+        writeKubeconfig(authority.identity().chain());
         return changed;
     }
 
@@ -114,7 +124,7 @@ public final class ZonePki {
     private boolean ensure(CertificateAuthority authority, ZoneIdentity wanted) throws IOException {
         Path certificate = folder.certificate(wanted.name());
         Path key = folder.key(wanted.name());
-        if (isGood(certificate, key) && hasAllNames(certificate, wanted)) {
+        if (isGood(certificate, key, authority) && hasAllNames(certificate, wanted)) {
             return false;
         }
         List<InetAddress> addresses = new ArrayList<>();
@@ -132,9 +142,11 @@ public final class ZonePki {
     }
 
     /** A key without its certificate, left by whoever was killed between writing the two, is as good as none. */
-    private boolean isGood(Path certificate, Path key) {
+    private boolean isGood(Path certificate, Path key, CertificateAuthority authority) {
         try {
-            return Files.exists(certificate) && Files.exists(key) && isCurrent(Identity.load(certificate, key));
+            return Files.exists(certificate)
+                    && Files.exists(key)
+                    && isCurrent(Identity.load(certificate, key), authority);
         } catch (StateMeshException e) {
             LOG.log(Level.WARNING, "event=identity-regenerated reason=\"{0}\"", e.getMessage());
             return false;
@@ -142,8 +154,11 @@ public final class ZonePki {
     }
 
     /** A certificate that was issued while the clock was ahead is not valid yet. */
-    private boolean isCurrent(Identity identity) {
-        return !identity.expiresSoon(clock.instant())
+    private boolean isCurrent(Identity identity, CertificateAuthority authority) {
+        return identity.certificate()
+                        .getIssuerX500Principal()
+                        .equals(authority.certificate().getSubjectX500Principal())
+                && !identity.expiresSoon(clock.instant())
                 && !clock.instant()
                         .isBefore(identity.certificate().getNotBefore().toInstant());
     }
@@ -161,9 +176,10 @@ public final class ZonePki {
         }
     }
 
-    private void writeKubeconfig(X509Certificate authority) {
+    private void writeKubeconfig(List<X509Certificate> trusted) {
         Identity admin =
                 Identity.load(folder.certificate(ZoneIdentity.ADMIN.name()), folder.key(ZoneIdentity.ADMIN.name()));
-        new Kubeconfig(zone, "admin", URI.create(apiUrl), authority, admin, "default").store(folder.kubeconfig());
+        new Kubeconfig(zone, "admin", URI.create(apiUrl), trusted.getFirst(), admin, "default")
+                .store(folder.kubeconfig(), trusted);
     }
 }

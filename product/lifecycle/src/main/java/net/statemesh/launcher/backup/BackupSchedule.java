@@ -22,6 +22,7 @@ import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
 import net.statemesh.launcher.control.ControlPlane;
+import net.statemesh.launcher.control.KeyRotation;
 import net.statemesh.machine.Json;
 
 /** Stores the settings of scheduled backups, and takes one with them. */
@@ -55,9 +56,10 @@ public record BackupSchedule(KubernetesClient administrator, Clock clock) {
                         .withNamespace(NAMESPACE)
                         .withName(SECRET)
                         .endMetadata()
-                        .addToStringData(KEY, Json.tree(settings).toString())
+                        .addToData(KEY, Base64.getEncoder().encodeToString(Json.bytes(settings)))
                         .build())
-                .createOr(existing -> existing.update());
+                .forceConflicts()
+                .serverSideApply();
         BackupStatus.schedule(administrator, schedule, settings.url(), clock.instant());
     }
 
@@ -111,6 +113,13 @@ public record BackupSchedule(KubernetesClient administrator, Clock clock) {
     }
 
     private ControlBackup.Uploaded take(ControlPlane plane, ControlMachine machine) throws IOException {
+        if (KeyRotation.unfinishedIn(machine.folder()).isPresent()) {
+            throw new StateMeshException(
+                    ZoneBackupErrors.SCHEDULE,
+                    "scheduled backups are suspended during a rotation, because the old keys can read their passphrase.",
+                    "statemesh zone backup FILE",
+                    "statemesh zone rotate finish");
+        }
         Settings settings = settings().orElseThrow(BackupSchedule::missing);
         try (BackupBucket bucket = new BackupBucket(settings.url(), settings.access())) {
             ControlBackup.Uploaded backup = new ControlBackup(settings.access().passphrase(), plane)

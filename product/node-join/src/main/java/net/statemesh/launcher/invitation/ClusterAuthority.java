@@ -24,10 +24,14 @@ public record ClusterAuthority(String pem) {
         }
     }
 
-    /** The first certificate, which is the only one in a zone that {@code zone create} built. */
     public X509Certificate certificate() {
+        return all().getFirst();
+    }
+
+    /** A zone that {@code zone create} built has two during a rotation, and otherwise one. */
+    public List<X509Certificate> all() {
         try {
-            return certificates().getFirst();
+            return certificates();
         } catch (CertificateException e) {
             throw new IllegalStateException("these certificates were parsed before", e);
         }

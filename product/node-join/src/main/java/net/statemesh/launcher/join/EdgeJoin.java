@@ -34,7 +34,7 @@ public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps
         try (MachineLock _ = MachineLock.take()) {
             NodeFolder folder = NodePaths.MACHINE.node();
             EnrollmentClient client = new EnrollmentClient(
-                    invitation.servers(), invitation.authority().certificate(), Clock.systemUTC());
+                    invitation.servers(), EnrollmentChecks.authorities(invitation, folder), Clock.systemUTC());
             ZoneProfile zone = EnrollmentChecks.run(invitation, folder, client);
             steps.done("machine", "it can join " + zone.name() + " as the edge machine " + invitation.node());
             if (dryRun) {
@@ -56,7 +56,7 @@ public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps
     }
 
     private NodeFolder.State enroll(NodeFolder folder, EnrollmentClient client, SigningKey key) throws IOException {
-        folder.trust(invitation.authority().certificate());
+        folder.trust(EnrollmentChecks.authorities(invitation, folder));
         NodeRecords.write(Places.MEMBERSHIP, new Membership(invitation.zone(), invitation.node(), List.of(), ""));
         Files.createDirectories(Places.EDGE, PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
         Messages.Enroll request = new Messages.Enroll(

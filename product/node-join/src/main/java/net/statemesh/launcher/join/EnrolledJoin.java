@@ -66,7 +66,7 @@ public final class EnrolledJoin {
             Allocatable machine = new Allocatable(hardware.cores() * 1000L, hardware.memoryBytes());
             Allocatable offer = KubeletConfiguration.available(machine).limitedTo(options.limit());
             EnrollmentClient client = new EnrollmentClient(
-                    invitation.servers(), invitation.authority().certificate(), Clock.systemUTC());
+                    invitation.servers(), EnrollmentChecks.authorities(invitation, folder), Clock.systemUTC());
             ZoneProfile zone = check(client);
             if (dryRun) {
                 return Optional.empty();
@@ -125,7 +125,7 @@ public final class EnrolledJoin {
             throws IOException {
         TowerKeys.makeFolder();
         SigningKey nodeKey = KeyFile.readOrMake(TowerKeys.NODE);
-        folder.trust(invitation.authority().certificate());
+        folder.trust(EnrollmentChecks.authorities(invitation, folder));
         recordMembership(
                 zone, TowerKeys.operator().map(key -> key.address().toString()).orElse(""));
         Map<String, String> description = new HashMap<>(NodeDescription.hardwareLabels(hardware));

@@ -3,13 +3,14 @@ package net.statemesh.launcher.join;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import net.statemesh.identity.PemFiles;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.client.EnrollmentClient;
 import net.statemesh.join.client.LocalRoutes;
 import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.client.NodeTrust;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.control.ControlMachine;
@@ -36,6 +37,10 @@ final class EnrollmentChecks {
         return zone;
     }
 
+    static List<X509Certificate> authorities(NodeInvitation invitation, NodeFolder folder) throws IOException {
+        return new NodeTrust(folder).forInvitation(invitation.authority().all());
+    }
+
     static void requireSameKind(NodeInvitation invitation, NodeFolder.State state) {
         if (invitation.edge() == state.grant().runsPods()) {
             throw EnrollmentErrors.error(
@@ -49,14 +54,13 @@ final class EnrollmentChecks {
     /** Fails if the machine belongs to another zone, or has another name in this one. */
     static void requireSameZone(NodeInvitation invitation, NodeFolder folder) throws IOException {
         Membership.nodeName(Membership.read(), invitation.zone(), invitation.node(), "");
-        boolean otherAuthority = Files.exists(folder.authority())
-                && !PemFiles.readCertificates(folder.authority())
-                        .contains(invitation.authority().certificate());
-        if (otherAuthority || Files.exists(Places.CLUSTER)) {
+
+        if (authorities(invitation, folder).isEmpty() || Files.exists(Places.CLUSTER)) {
             throw EnrollmentErrors.error(
                     JoinErrors.JOINED_OTHERWISE,
                     "this machine has joined a different cluster from the one in the invitation.",
-                    "leave it first: statemesh node leave");
+                    "leave it first: statemesh node leave",
+                    "if the zone has rotated its CA without this machine: statemesh node trust FILE");
         }
         if (ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER))) {
             throw EnrollmentErrors.error(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -17,6 +18,7 @@ import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
+import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.images.Registry;
@@ -40,6 +42,7 @@ public final class RegistryTokens implements AutoCloseable {
             "registry-auth", new Subject(RegistryRoles.TOKEN_SERVICE_USER), Usage.CLIENT, List.of(), List.of());
 
     private static final String SIGNER = "registry-token";
+    private static final String SIGNER_NAME = "StateMesh registry tokens";
 
     private final ApiClient api;
     private final TokenService service;
@@ -117,12 +120,26 @@ public final class RegistryTokens implements AutoCloseable {
                 hostAndPort, TokenService.PATH, Registry.ZONE_SERVICE, TokenService.ISSUER, folder.certificate(SIGNER));
     }
 
+    /** Replaces the signing key once for each rotation. The registry and the token service must then restart. */
+    public static void replaceSigningKey(ZoneFolder folder, String rotation) {
+        String name = SIGNER_NAME + " " + rotation;
+        Path file = folder.certificate(SIGNER);
+        if (Files.notExists(file)
+                || !Subject.of(PemFiles.readCertificates(file).getFirst())
+                        .commonName()
+                        .equals(name)) {
+            CertificateAuthority.create(
+                            name, List.of(), ZonePki.AUTHORITY_VALIDITY, Clock.systemUTC(), new SecureRandom())
+                    .store(file, folder.key(SIGNER));
+        }
+    }
+
     /** It is self-signed: if the registry trusted the zone CA for tokens, every node could sign its own. */
     private static Identity signingKey(ZoneFolder folder) {
         return CertificateAuthority.loadOrCreate(
                         folder.certificate(SIGNER),
                         folder.key(SIGNER),
-                        "StateMesh registry tokens",
+                        SIGNER_NAME,
                         List.of(),
                         ZonePki.AUTHORITY_VALIDITY,
                         Clock.systemUTC(),

@@ -17,6 +17,7 @@ import net.statemesh.mesh.membership.Membership;
 import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.membership.WireGuardKey;
 import net.statemesh.mesh.membership.WireGuardSecret;
+import net.statemesh.mesh.membership.ZoneKey;
 
 /** The files of the mesh on one machine. Each is replaced atomically, has mode 0600 and states its format version. */
 public record MeshFolder(Path path) {
@@ -54,6 +55,21 @@ public record MeshFolder(Path path) {
             }
         }
         write(CONFIG, config);
+    }
+
+    /** Pins the next key of the same zone. The membership stays, so that no tunnel is interrupted. */
+    public void replaceZoneKey(ZoneKey key) throws IOException {
+        MeshConfig old = config();
+        write(
+                CONFIG,
+                new MeshConfig(
+                        old.name(),
+                        old.address(),
+                        old.meshRange(),
+                        old.podRange(),
+                        key,
+                        old.controlEndpoints(),
+                        old.port()));
     }
 
     /** Returns the file that {@link #configure} writes. */

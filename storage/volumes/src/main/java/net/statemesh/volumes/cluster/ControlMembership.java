@@ -107,6 +107,19 @@ public final class ControlMembership implements Membership, AutoCloseable {
         }
     }
 
+    /** Replaces the storage CA. Every storage service then restarts, and requests a new certificate. The folder must be private. */
+    public static void replaceAuthority(KubernetesClient client, Path folder, Clock clock) throws IOException {
+        ConfigMap present = Bulletin.in(client).require();
+        Bulletin before = Bulletin.of(present);
+        StorageAuthority.delete(client);
+        Bulletin after = new Bulletin(
+                before.installation(), new StorageAuthority(client, folder, clock).certificate(), before.directory());
+        client.resource(present.edit()
+                        .addToData(after.toConfigMap(null).getData())
+                        .build())
+                .update();
+    }
+
     public Credentials credentials() {
         return authority.ofController();
     }
@@ -167,6 +180,10 @@ public final class ControlMembership implements Membership, AutoCloseable {
             present = client.resource(withWokenNodes(Bulletin.first(client, authority, voters.found(clock.millis()))
                             .toConfigMap(null)))
                     .create();
+        }
+        if (!Bulletin.of(present).authority().equals(authority.certificate())) {
+            throw new IOException(
+                    "the storage CA is being replaced; if this lasts, run: statemesh zone rotate storage");
         }
         Directory before = Bulletin.of(present).directory();
         View zone = survey.getAndSet(null);

@@ -69,6 +69,10 @@ final class StorageAuthority {
         authority = CertificateAuthority.load(folder.resolve(CERTIFICATE), folder.resolve(KEY), clock, RANDOM);
     }
 
+    static void delete(KubernetesClient client) {
+        client.secrets().inNamespace(VolumeNames.KEY_NAMESPACE).withName(SECRET).delete();
+    }
+
     String certificate() {
         return PemFiles.text(List.of(authority.certificate()));
     }

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.control;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.statemesh.api.StatusConditions;
+import net.statemesh.join.grant.MachineEntry;
+import net.statemesh.join.grant.MachineTrust;
+
+/** Hands the zone's CAs to nodes and edge machines. Those in {@code without} are asked last, and not awaited. */
+record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> without) {
+    /** A restarted kubelet has reported its pods as not ready by then. */
+    private static final Duration SETTLING = Duration.ofSeconds(10);
+
+    /** A customer's failing pod must not hold up the rotation. */
+    private static final Duration MAX_POD_WAIT = Duration.ofMinutes(2);
+
+    /** Machines take turns if they restart a kubelet or a router. */
+    void distribute(String authorities, boolean restartsKubelets) throws IOException {
+        MachineTrust trust = new MachineTrust(client, authorities);
+        Set<String> handled = new HashSet<>(without);
+        while (true) {
+            // Machines can enroll meanwhile.
+            List<MachineEntry> behind = steps.get(() -> MachineTrust.members(client)).stream()
+                    .filter(entry -> !trust.isConfirmed(entry) && !handled.contains(entry.name()))
+                    .toList();
+            if (behind.isEmpty()) {
+                break;
+            }
+            for (MachineEntry entry : behind) {
+                if (!restartsKubelets && entry.edgeAddress().isEmpty()) {
+                    steps.call(() -> trust.request(entry.name()));
+                }
+            }
+            for (MachineEntry entry : behind) {
+                update(trust, entry.name(), restartsKubelets);
+                handled.add(entry.name());
+            }
+        }
+        for (String name : without) {
+            steps.call(() -> trust.request(name));
+            steps.progress().done(name, "left out");
+        }
+    }
+
+    private void update(MachineTrust trust, String name, boolean restartsKubelet) throws IOException {
+        Set<String> ready = restartsKubelet ? steps.get(() -> pods(name, true)) : Set.of();
+        steps.call(() -> trust.request(name));
+        steps.await(
+                name,
+                () -> trust.isBehind(name) ? Optional.of("it has not confirmed the zone's CAs") : Optional.empty(),
+                "start the machine, and upgrade it if it runs an earlier release",
+                "or go on without it: --without " + name);
+        long startNanos = System.nanoTime();
+        steps.await(name, () -> {
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+            return ready.isEmpty()
+                            || elapsed.compareTo(MAX_POD_WAIT) > 0
+                            || (elapsed.compareTo(SETTLING) > 0 && Collections.disjoint(ready, pods(name, false)))
+                    ? Optional.empty()
+                    : Optional.of("waiting for its pods to be ready");
+        });
+        steps.progress().done(name, restartsKubelet ? "has new certificates" : "refuses the old keys");
+    }
+
+    private Set<String> pods(String node, boolean areReady) {
+        return client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+                .filter(pod -> !StatusConditions.isFinished(pod) && StatusConditions.isReady(pod) == areReady)
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
+    }
+}
