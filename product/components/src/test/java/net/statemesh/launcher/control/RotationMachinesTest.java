@@ -91,7 +91,7 @@ class RotationMachinesTest {
         String token = "kubectl create token user";
         shell(
                 machine,
-                "kubectl create namespace statemesh-system; kubectl create serviceaccount user; kubectl create secret generic kept --from-literal=a=b; kubectl patch secret kept -p '{\"immutable\":true}'; cp -a pki old");
+                "kubectl create namespace statemesh-system; kubectl create namespace statemesh-grants; kubectl create serviceaccount user; kubectl create secret generic kept --from-literal=a=b; kubectl patch secret kept -p '{\"immutable\":true}'; cp -a pki old");
         String oldToken = shell(machine, token);
         try (Daemon _ = Daemon.start("rotation", Set.of(IOException.class, KubernetesClientException.class), () -> {
             try (Parts clients = new Parts()) {
