@@ -36,7 +36,6 @@ public record BackupStatus(Map<String, String> data) {
     /** How long each machine waits for the one before it. */
     private static final Duration TURN = Duration.ofMinutes(2);
 
-    private static final Duration OVERDUE = Duration.ofHours(1);
     private static final Backoff RETRIES = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
     private static final int MAX_CONFLICTS = 5;
     private static final int MAX_VALUE_CHARACTERS = 2_000;
@@ -133,14 +132,6 @@ public record BackupStatus(Map<String, String> data) {
 
     public boolean isClaimedBy(String machine) {
         return data.containsKey("heartbeat") && text("machine").equals(machine);
-    }
-
-    /** Returns why the administrator must act, if the last backup has failed or the next one is overdue. */
-    public Optional<String> problem(Instant now) {
-        return Optional.ofNullable(data.get("error"))
-                .or(() -> !isRunning(now) && now.isAfter(nextDue().plus(OVERDUE))
-                        ? Optional.of("No control machine has taken the backup that was due at " + nextDue() + ".")
-                        : Optional.empty());
     }
 
     public BackupStatus claimedBy(String machine, Instant now) {

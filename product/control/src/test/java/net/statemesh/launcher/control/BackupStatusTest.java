@@ -25,20 +25,18 @@ class BackupStatusTest {
         assertThat(turns(due, -1)).isEmpty();
         assertThat(turns(due, 0)).containsExactly("c1");
         assertThat(turns(due, 4)).containsExactly("c1", "c2", "c3");
-        assertThat(due.problem(at(59))).isEmpty();
-        assertThat(due.problem(at(61))).isPresent();
     }
 
     @Test
     void claimExcludesOthersUntilItsHeartbeatStops() {
         BackupStatus running = due.claimedBy("c1", DUE).renewed(at(100));
         assertThat(turns(running, 102)).isEmpty();
-        assertThat(running.problem(at(102))).isEmpty();
+        assertThat(running.text("error")).isEmpty();
         assertThat(turns(running, 103)).containsExactly("c2");
 
         BackupStatus takenOver = running.claimedBy("c2", at(103));
         assertThat(takenOver.isClaimedBy("c1")).isFalse();
-        assertThat(takenOver.problem(at(103))).contains("The backup on c1 failed: it was interrupted.");
+        assertThat(takenOver.text("error")).contains("The backup on c1 failed: it was interrupted.");
     }
 
     @Test
@@ -51,7 +49,7 @@ class BackupStatusTest {
         assertThat(turns(twice, 3)).containsExactly("c3");
 
         BackupStatus done = twice.claimedBy("c3", at(3)).succeeded("url", "", at(4));
-        assertThat(done.problem(at(100))).isEmpty();
+        assertThat(done.text("error")).isEmpty();
         assertThat(turns(done, 24 * 60 - 1)).isEmpty();
         assertThat(turns(done, 24 * 60)).containsExactly("c1");
     }

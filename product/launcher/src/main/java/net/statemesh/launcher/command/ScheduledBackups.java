@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.health.Check;
+import net.statemesh.cli.health.ZoneChecks;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.backup.BackupSchedule;
@@ -19,6 +21,7 @@ import net.statemesh.launcher.backup.ZoneBackupErrors;
 import net.statemesh.launcher.control.BackupStatus;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.machine.Json;
 
 /** The forms of {@code zone backup} that use the zone's schedule. */
 record ScheduledBackups(Session session, OutputOption output, ControlMachine machine, BackupSchedule schedule) {
@@ -74,10 +77,13 @@ record ScheduledBackups(Session session, OutputOption output, ControlMachine mac
                         output.format().isDocument()
                                 ? Documents.render(output.format(), document)
                                 : String.join("\n", lines));
-        status.problem(now).ifPresent(problem -> {
+        Check check = ZoneChecks.backup(Json.tree(status.data()), now);
+        if (check.fails()) {
             throw new StateMeshException(
-                    ZoneBackupErrors.SCHEDULE, problem, "correct the cause, and run: statemesh zone backup --now");
-        });
+                    ZoneBackupErrors.SCHEDULE,
+                    check.cause(),
+                    "correct the cause, and run: statemesh zone backup --now");
+        }
     }
 
     Optional<ControlBackup.Uploaded> run(boolean onlyIfDue) throws IOException {
