@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import net.statemesh.api.ControlAddresses;
+import net.statemesh.api.RouterMachines;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -57,6 +59,10 @@ public record ZoneObserver(ApiClient api) {
             }
         }
         checks.addAll(reports.checks(machine, now));
+        checks.addAll(EdgeReports.checks(
+                leases,
+                ControlAddresses.parse(settings.path(RouterMachines.EDGE_KEY).asText()),
+                now));
         return HealthReport.of(settings.path("name").asText(), checks);
     }
 

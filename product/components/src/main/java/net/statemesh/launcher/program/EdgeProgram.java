@@ -64,6 +64,7 @@ final class EdgeProgram implements Program {
                         Set.of(IOException.class, StateMeshException.class),
                         new Renewals(paths, List.of(api, console)));
                 Daemon _ = UpgradePoller.start();
+                Daemon _ = HealthAssembly.onEdgeMachine(stored);
                 Daemon _ = Daemon.start("log-rotation", Set.of(IOException.class), () -> {
                     if (Files.isDirectory(stored.home(IngressProgram.NAME))) {
                         LogRotation.rotate(stored.home(IngressProgram.NAME));
