@@ -77,6 +77,10 @@ class UserCommandsTest extends EndToEndFixture {
         assertThat(run("users", "add", "bob").err()).contains("already exists");
         assertThat(run("users", "revoke", "bop").err()).contains("no user 'bop'", "bob");
 
+        ok(login(ok(run("users", "add", "bob", "--renew"))));
+        ok(user("apps", "list"));
+        ok(login(first));
+
         ok(run("users", "revoke", "bob"));
 
         assertThat(user("apps", "list").code()).isEqualTo(NOT_AUTHORISED);
