@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.StoragePlaces;
@@ -37,6 +39,22 @@ final class NodeRecovery {
         this.grant = grant;
         this.access = access;
         this.unreadyBefore = unreadyPods();
+    }
+
+    /** Without heartbeats, one late probe gets the node declared dead, and further restarts would load the machine. */
+    void awaitHeartbeats(NodeServices services, Steps steps) throws InterruptedException {
+        steps.await(
+                "heartbeats",
+                () -> {
+                    services.requireAlive();
+                    boolean arrive = ifAvailable(() -> access.node(grant.name())
+                                    .flatMap(node -> StatusConditions.of(node, ConditionTypes.ALIVE))
+                                    .map(alive -> "True".equals(alive.getStatus()))
+                                    .orElse(true))
+                            .orElse(false);
+                    return arrive ? Optional.empty() : Optional.of("they do not reach the zone yet");
+                },
+                NodeServices.logCommand("node-service"));
     }
 
     void await(NodeServices services, Steps steps) throws InterruptedException {
@@ -77,13 +95,17 @@ final class NodeRecovery {
         }
     }
 
-    /** Returns empty while no API server responds. */
     private Optional<Set<String>> unreadyPods() {
+        return ifAvailable(() -> access.pods(grant.name()).stream()
+                .filter(pod -> !StatusConditions.isReady(pod) && !StatusConditions.isFinished(pod))
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet()));
+    }
+
+    /** Returns empty while no API server responds. */
+    private static <T> Optional<T> ifAvailable(Supplier<T> request) {
         try {
-            return Optional.of(access.pods(grant.name()).stream()
-                    .filter(pod -> !StatusConditions.isReady(pod) && !StatusConditions.isFinished(pod))
-                    .map(pod -> pod.getMetadata().getUid())
-                    .collect(Collectors.toSet()));
+            return Optional.of(request.get());
         } catch (StateMeshException _) {
             return Optional.empty();
         }

@@ -24,6 +24,7 @@ import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.program.Placement;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.node.preflight.Kvm;
 
 /** Brings the services of an enrolled node to the installed release. A join and an upgrade both end here. */
@@ -62,13 +63,7 @@ final class NodeSetup {
     /** Restarts the services that have changed, and waits until the Node is ready. */
     Placement.EnrolledNode start(NodeSettings settings, Path kubelet, RuntimeExecutables runtime, Allocatable machine)
             throws IOException, InterruptedException {
-        Placement.EnrolledNode node = new Placement.EnrolledNode(
-                NodePaths.MACHINE,
-                state,
-                settings.network(),
-                !settings.cgroupRoot().isEmpty(),
-                Kvm.works(),
-                runtime);
+        Placement.EnrolledNode node = placement(settings, runtime);
         services.start(Programs.configure(node, false));
         services.awaitMesh(steps);
         steps.done("mesh", "connected as " + state.grant().address());
@@ -77,6 +72,25 @@ final class NodeSetup {
                         .toList());
         awaitReady();
         return node;
+    }
+
+    /** Restarts the shared process once for all its components. */
+    void startSharedProcess(NodeSettings settings, RuntimeExecutables runtime)
+            throws IOException, InterruptedException {
+        services.start(Programs.configure(placement(settings, runtime), true).stream()
+                .filter(SharedProcess.MACHINE::runs)
+                .toList());
+        services.awaitMesh(steps);
+    }
+
+    private Placement.EnrolledNode placement(NodeSettings settings, RuntimeExecutables runtime) throws IOException {
+        return new Placement.EnrolledNode(
+                NodePaths.MACHINE,
+                state,
+                settings.network(),
+                !settings.cgroupRoot().isEmpty(),
+                Kvm.works(),
+                runtime);
     }
 
     /** A new grant changes the environment, which restarts the kubelet. */

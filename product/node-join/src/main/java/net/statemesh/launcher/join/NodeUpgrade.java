@@ -219,12 +219,10 @@ public final class NodeUpgrade {
         try (ClusterAccess access = ClusterAccess.enrolled(folder)) {
             NodeRecovery recovery = new NodeRecovery(state.grant(), access);
             NodeServices services = new NodeServices();
-            new NodeSetup(services, folder.state().orElseThrow(), steps)
-                    .start(
-                            settings,
-                            kubelet,
-                            runtime,
-                            new Allocatable(hardware.cores() * 1000L, hardware.memoryBytes()));
+            NodeSetup setup = new NodeSetup(services, folder.state().orElseThrow(), steps);
+            setup.startSharedProcess(settings, runtime);
+            recovery.awaitHeartbeats(services, steps);
+            setup.start(settings, kubelet, runtime, new Allocatable(hardware.cores() * 1000L, hardware.memoryBytes()));
             recovery.await(services, steps);
         }
     }
