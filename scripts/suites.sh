@@ -38,6 +38,12 @@ use_binaries() {
   [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries=$binaries")
 }
 
+use_oldest_binaries() {
+  local binaries
+  binaries=$(upstream_kubernetes=$upstream_kubernetes.0 upstream_binaries)
+  [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.oldest=$binaries")
+}
+
 use_release() {
   local release
   release=$(packaged_release) || exit
@@ -67,6 +73,7 @@ suite() {
   classes=$(suite_classes "$tags" "$@") || return
   [ -n "$resume" ] || [ $# -gt 0 ] || rm -rf "$results"
   [[ $classes != *UpgradeTest* ]] || use_release
+  [[ $classes != *RollingUpgradeTest* ]] || use_oldest_binaries
   [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* && $classes != *PackageUpgradeTest* ]] || use_machine_image
   while read -r folder class; do
     count=$((count + 1))

@@ -32,8 +32,8 @@ class PackageUpgradeTest {
     @BeforeEach
     void buildPackages(@TempDir Path work) throws IOException {
         Path files = Files.createDirectories(work.resolve("files"));
-        buildPackage(Shell.release().toString(), EARLIER, files);
-        buildPackage(Shell.statemesh(), CURRENT, files);
+        BareMachines.buildPackage(Shell.release().toString(), EARLIER, files);
+        BareMachines.buildPackage(Shell.statemesh(), CURRENT, files);
         machines = new BareMachines(work);
     }
 
@@ -59,10 +59,10 @@ class PackageUpgradeTest {
     private void createZoneOfTheLastRelease() throws IOException {
         BareZone zone = new BareZone(machines);
         machines.powerOn(CONTROL, "control-1", "first");
-        install(CONTROL, EARLIER);
+        machines.install(CONTROL, EARLIER);
         machines.run(CONTROL, BareZone.CREATE_WITH_DEFAULTS);
         zone.invite(NODE);
-        install(NODE, EARLIER);
+        machines.install(NODE, EARLIER);
         machines.run(NODE, BareZone.NODE_JOIN);
         machines.eventually(CONTROL, "statemesh bill credit 5 --reason Trial --id trial");
         zone.deploy(CONTROL, "statemesh", "web", "");
@@ -72,7 +72,7 @@ class PackageUpgradeTest {
         List<String> earlier = List.of(
                 processOf(CONTROL, "zone-master"), processOf(CONTROL, "enrollment"), processOf(CONTROL, "mesh"));
 
-        install(CONTROL, CURRENT);
+        machines.install(CONTROL, CURRENT);
         machines.run(CONTROL, "statemesh zone upgrade --backup /srv/upgrade.age" + BareMachines.BINARIES);
 
         assertHaveExited(CONTROL, earlier);
@@ -86,7 +86,7 @@ class PackageUpgradeTest {
                 NODE_COMPONENTS.stream().map(name -> processOf(NODE, name)).toList();
         String kubelet = processOf(NODE, "kubelet");
 
-        install(NODE, CURRENT);
+        machines.install(NODE, CURRENT);
 
         assertHaveExited(NODE, earlier);
         assertAreAliases(NODE, NODE_COMPONENTS, MACHINE_COMPONENTS);
@@ -139,17 +139,5 @@ class PackageUpgradeTest {
         String pid = machines.run(machine, "systemctl show --value --property=MainPID statemesh-" + name);
         assertThat(pid).as("the process of statemesh-%s", name).isNotEqualTo("0");
         return pid;
-    }
-
-    private void install(int machine, String version) {
-        machines.run(machine, "dpkg --force-unsafe-io --install /srv/statemesh_" + version + "_amd64.deb");
-    }
-
-    /** @param statemesh the script at the root of a checkout that has been packaged */
-    private static void buildPackage(String statemesh, String version, Path folder) {
-        String deb = Path.of(statemesh).resolveSibling("product/packages/deb").toString();
-        new Shell()
-                .run(deb, "--version", version, "--output", folder.toString())
-                .succeeded();
     }
 }
