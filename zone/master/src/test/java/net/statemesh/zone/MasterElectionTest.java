@@ -133,7 +133,7 @@ class MasterElectionTest extends MasterFixture {
                                 == 3
                         && cache.podsOfProject(project).size() == 3
                         && cache.podsOnNode("node-1").size() == 5 - nodes);
-                for (int minutesAgo : List.of(10, 1, 0)) {
+                for (int minutesAgo : List.of(nodes == 2 ? 2 : 10, 1, 0)) {
                     assertThat(zone.pods(project))
                             .noneMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Annotations.REBALANCING));
                     now.set(Instant.now().minus(Duration.ofMinutes(minutesAgo)));

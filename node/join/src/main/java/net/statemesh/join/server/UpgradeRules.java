@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
+import net.statemesh.api.StatusConditions;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,4 +67,11 @@ final class UpgradeRules {
                         || copies.stream()
                                 .anyMatch(copy -> !copy.whole() && !copy.node().equals(node)));
     }
+
+
+/** Returns whether an application has several replicas, and is ready only on this node. */
+static boolean hasLastReplicas(String node, List<Pod> podsOfApplication) {
+List<Pod> replicas = podsOfApplication.stream().filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && !StatusConditions.isFinished(pod)).toList();
+return replicas.size() > 1 && replicas.stream().filter(StatusConditions::isReady).map(pod -> pod.getSpec().getNodeName()).distinct().toList().equals(List.of(node));
+}
 }

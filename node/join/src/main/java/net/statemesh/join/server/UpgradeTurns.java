@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
+import java.util.List;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,7 +37,10 @@ final class UpgradeTurns {
     /** The status of volumes and pods lags behind a restart. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
-    private static final String PAUSE_HOLDER = "the previous machine";
+    /** The previous node may have lost its replicas. The limit keeps a customer's placement rule from halting the upgrade. */
+private static final Duration MAX_SPREAD_WAIT = Duration.ofMinutes(10);
+
+private static final String PAUSE_HOLDER = "the previous machine";
     private static final int IDLE_POLL_SECONDS = 60;
     private static final int BUSY_POLL_SECONDS = 10;
     private static final int MAX_POLLS_PER_SECOND = 2;
@@ -96,7 +101,8 @@ final class UpgradeTurns {
         }
         Optional<String> obstacle = (hasFailed(machine, target) ? Optional.<String>empty() : halt(machine, target))
                 .or(() -> machine.role() == Role.EDGE ? unavailableEdge(machine) : endangeredVolume(machine))
-                .or(() -> turn.take(machine.name(), TERM).map(UpgradeTurns::busy));
+                .or(() -> endangeredApplication(machine))
+.or(() -> turn.take(machine.name(), TERM).map(UpgradeTurns::busy));
         if (obstacle.isEmpty()) {
             releases.change(
                     machine.name(),
@@ -146,7 +152,21 @@ final class UpgradeTurns {
                 .map(volume -> "the volume " + volume.getMetadata().getName() + " is not in sync");
     }
 
-    private Optional<String> unavailableEdge(MachineRelease machine) {
+    private Optional<String> endangeredApplication(MachineRelease node) {
+if (!turn.wasHeldWithin(MAX_SPREAD_WAIT) && !Turn.ofControlMachines(client, clock).wasHeldWithin(MAX_SPREAD_WAIT)) {
+return Optional.empty();
+}
+return client.pods().inAnyNamespace().withLabel(Labels.APPLICATION).withField("spec.nodeName", node.name()).list().getItems().stream()
+.filter(pod -> UpgradeRules.hasLastReplicas(node.name(), podsOfSameApplication(pod)))
+.findFirst()
+.map(pod -> "the pod " + pod.getMetadata().getName() + " has no ready replica on another node");
+}
+
+private List<Pod> podsOfSameApplication(Pod pod) {
+return client.pods().inNamespace(pod.getMetadata().getNamespace()).withLabel(Labels.APPLICATION, pod.getMetadata().getLabels().get(Labels.APPLICATION)).list().getItems();
+}
+
+private Optional<String> unavailableEdge(MachineRelease machine) {
         EdgeMachines edges = new EdgeMachines(client, clock);
         int port = ZoneSettings.from(edges.settings()).httpsPort();
         return edges.list().stream()
