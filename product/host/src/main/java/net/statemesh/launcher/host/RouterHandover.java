@@ -59,10 +59,14 @@ public final class RouterHandover implements Services {
         if (router.isPresent() && before.isPresent() && !router.equals(before) && isReady(STATUS_PORT)) {
             startStandby(before.get(), router.get());
         }
-        services.start(wanted);
-        if (router.isPresent() && find(installed(), STANDBY).isPresent() && becomesReady(ROUTER, STATUS_PORT)) {
-            services.remove(STANDBY);
-        }
+        if (router.isPresent() && find(installed(), STANDBY).isPresent()) {
+// It starts alone, because it serves slowly while it competes with other starting processes.
+services.start(List.of(router.get()));
+if (becomesReady(ROUTER, STATUS_PORT)) {
+services.remove(STANDBY);
+}
+}
+services.start(wanted);
     }
 
     /** A failure does not prevent the restart, because the router's certificate may be about to expire. */
