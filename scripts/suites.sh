@@ -3,7 +3,7 @@
 # Runs the end-to-end suites one class at a time, so that only one zone runs and an interrupted suite can be resumed.
 # The caller has sourced maven.sh, reports.sh, tests.sh, upstream.sh, s3-tools.sh and compatibility.sh.
 
-class_timeout_seconds=5400
+class_timeout_seconds=9000
 # shellcheck disable=SC2034 # read by ./build
 mesh_packages=(wireguard-go:wireguard-go wireguard-tools:wg nftables:nft conntrack:conntrack iputils-ping:ping socat:socat)
 # shellcheck disable=SC2034

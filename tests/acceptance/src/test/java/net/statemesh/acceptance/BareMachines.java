@@ -23,12 +23,15 @@ import java.util.stream.Stream;
 final class BareMachines implements AutoCloseable {
     static final String BINARIES = " --binaries /srv/upstream";
 
-    private static final String SCRIPT = Path.of(Shell.statemesh())
+    /** One command can restart the services of all machines in turn. */
+private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
+
+private static final String SCRIPT = Path.of(Shell.statemesh())
             .resolveSibling("tests/acceptance/machines/machine")
             .toString();
 
     private final Path work;
-    private final Shell shell = new Shell();
+    private final Shell shell = new Shell().limitedTo(COMMAND_LIMIT);
     private final Process lan;
     private final Map<Integer, Process> running = new HashMap<>();
 

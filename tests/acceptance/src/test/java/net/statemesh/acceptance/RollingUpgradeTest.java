@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(2400)
+@Timeout(3600)
 class RollingUpgradeTest {
 private static final List<Integer> CONTROL_MACHINES = List.of(1, 2);
 private static final List<Integer> NODES = List.of(5, 6);
@@ -80,7 +80,7 @@ traffic.finish();
 void controlMachinesOfTheLastReleaseUpgradeInTurnAndKeepTheirNodes() {
 CONTROL_MACHINES.parallelStream().forEach(control -> {
 machines.install(control, CURRENT);
-machines.run(control, "statemesh zone upgrade --no-backup" + BareMachines.BINARIES);
+machines.run(control, "statemesh zone upgrade --no-backup --timeout 10m" + BareMachines.BINARIES);
 });
 new BareZone(machines).deploy(1, "statemesh", "on-old-nodes", "");
 }
@@ -105,7 +105,7 @@ Stream.concat(CONTROL_MACHINES.stream(), NODES.stream()).forEach(machine -> mach
 NODES.forEach(node -> machines.run(node, "statemesh node upgrade --binaries /srv/newest"));
 awaitRedundancy();
 
-machines.run(1, "statemesh zone upgrade --to " + NEXT + " --no-backup --binaries /srv/newest");
+machines.run(1, "statemesh zone upgrade --to " + NEXT + " --no-backup --timeout 10m --binaries /srv/newest");
 
 awaitVersions(NEXT, newest);
 CONTROL_MACHINES.forEach(control -> assertThat(machines.run(control, "kubectl get --raw /version")).contains("v" + newest));

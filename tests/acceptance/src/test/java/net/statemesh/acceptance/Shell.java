@@ -29,6 +29,7 @@ public final class Shell {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, String> environment = new HashMap<>();
+private Duration limit = LIMIT;
 
     /** What a command printed, and how it ended. */
     public record Result(int exitCode, String out, String err) {
@@ -61,7 +62,12 @@ public final class Shell {
         return json(contentOf(file.toFile(), StandardCharsets.UTF_8));
     }
 
-    public Shell with(String variable, String value) {
+    Shell limitedTo(Duration time) {
+limit = time;
+return this;
+}
+
+public Shell with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }
@@ -91,7 +97,7 @@ public final class Shell {
             builder.environment().put("STATEMESH_NO_BUILD", "1");
             builder.environment().putAll(environment);
             SystemProgram.Result ended = SystemProgram.of(builder)
-                    .limit(LIMIT)
+                    .limit(limit)
                     .keep(MAX_OUTPUT_BYTES)
                     .run();
             Result result = new Result(ended.exitCode(), ended.output(), ended.errors());

@@ -86,7 +86,7 @@ public final class ZoneRotation {
         }
     }
 
-    /** Runs {@code onceRetired} when no machine accepts the old keys, before scheduled backups can resume */
+    /** Runs {@code onceRetired} when no machine accepts the old keys, before scheduled backups can resume. */
     public void finish(Set<String> without, ControlProgress.Attempt onceRetired) throws IOException {
         NodeRotation nodes = nodes(without);
         if (KeyRotation.in(machine.folder())
