@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -249,28 +249,32 @@ class UpgradeTurnsTest {
     }
 
     @Test
-void nodeWithTheLastReadyReplicasWaitsUntilTheySpreadOrForALimitedTime() {
-try {
-runReplicas("shop", 2, 2);
-runReplicas("single", 2);
-runReplicas("pinned", 3, 3);
-assertThat(ask(1)).isEmpty();
-finish(1);
-assertThat(ask(2)).endsWith("has no ready replica on another node");
+    void nodeWithTheLastReadyReplicasWaitsUntilTheySpreadOrForALimitedTime() {
+        try {
+            runReplicas("shop", 2, 2);
+            runReplicas("single", 2);
+            runReplicas("pinned", 3, 3);
+            assertThat(ask(1)).isEmpty();
+            finish(1);
+            assertThat(ask(2)).endsWith("has no ready replica on another node");
 
-runReplicas("shop", 1);
-assertThat(ask(2)).isEmpty();
-finish(2);
+            runReplicas("shop", 1);
+            assertThat(ask(2)).isEmpty();
+            finish(2);
 
-assertThat(ask(3)).startsWith("the pod pinned-");
-zone.advance(Duration.ofMinutes(10));
-assertThat(ask(3)).isEmpty();
-} finally {
-zone.administrator.pods().inNamespace(SystemNames.NAMESPACE).withGracePeriod(0).delete();
-}
-}
+            assertThat(ask(3)).startsWith("the pod pinned-");
+            zone.advance(Duration.ofMinutes(10));
+            assertThat(ask(3)).isEmpty();
+        } finally {
+            zone.administrator
+                    .pods()
+                    .inNamespace(SystemNames.NAMESPACE)
+                    .withGracePeriod(0)
+                    .delete();
+        }
+    }
 
-@Test
+    @Test
     void zoneCannotPassOptionsToApt() {
         for (String release : List.of("--allow-downgrades", "1.0 other", "1.*", "1.0/../x")) {
             assertThatThrownBy(() -> new UpgradeReport.Response(release, "", "", false, 0))
@@ -279,18 +283,42 @@ zone.administrator.pods().inNamespace(SystemNames.NAMESPACE).withGracePeriod(0).
     }
 
     private void finish(int node) {
-send(node, target, Step.FINISH);
-zone.advance(Duration.ofSeconds(15));
-}
+        send(node, target, Step.FINISH);
+        zone.advance(Duration.ofSeconds(15));
+    }
 
-private static void runReplicas(String application, int... nodes) {
-for (int node : nodes) {
-Pod pod = zone.administrator.resource(new PodBuilder().withNewMetadata().withNamespace(SystemNames.NAMESPACE).withGenerateName(application + "-").addToLabels(Labels.APPLICATION, application).endMetadata().withNewSpec().withNodeName("node-" + node).addNewContainer().withName("main").withImage("image").endContainer().endSpec().build()).create();
-zone.administrator.resource(pod.edit().editOrNewStatus().addNewCondition().withType("Ready").withStatus("True").endCondition().endStatus().build()).updateStatus();
-}
-}
+    private static void runReplicas(String application, int... nodes) {
+        for (int node : nodes) {
+            Pod pod = zone.administrator
+                    .resource(new PodBuilder()
+                            .withNewMetadata()
+                            .withNamespace(SystemNames.NAMESPACE)
+                            .withGenerateName(application + "-")
+                            .addToLabels(Labels.APPLICATION, application)
+                            .endMetadata()
+                            .withNewSpec()
+                            .withNodeName("node-" + node)
+                            .addNewContainer()
+                            .withName("main")
+                            .withImage("image")
+                            .endContainer()
+                            .endSpec()
+                            .build())
+                    .create();
+            zone.administrator
+                    .resource(pod.edit()
+                            .editOrNewStatus()
+                            .addNewCondition()
+                            .withType("Ready")
+                            .withStatus("True")
+                            .endCondition()
+                            .endStatus()
+                            .build())
+                    .updateStatus();
+        }
+    }
 
-private static void control(String name, String release, State state) {
+    private static void control(String name, String release, State state) {
         store.change(
                 name,
                 Role.CONTROL,

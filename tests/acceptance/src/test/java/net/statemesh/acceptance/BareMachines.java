@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * New Debian machines with systemd and the StateMesh package, on an isolated LAN. Machine N has the address 192.0.2.N, and all share
@@ -24,9 +24,9 @@ final class BareMachines implements AutoCloseable {
     static final String BINARIES = " --binaries /srv/upstream";
 
     /** One command can restart the services of all machines in turn. */
-private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
+    private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
 
-private static final String SCRIPT = Path.of(Shell.statemesh())
+    private static final String SCRIPT = Path.of(Shell.statemesh())
             .resolveSibling("tests/acceptance/machines/machine")
             .toString();
 
@@ -36,20 +36,20 @@ private static final String SCRIPT = Path.of(Shell.statemesh())
     private final Map<Integer, Process> running = new HashMap<>();
 
     BareMachines(Path work) throws IOException {
-this(work, System.getProperty("statemesh.binaries"), null);
-}
+        this(work, System.getProperty("statemesh.binaries"), null);
+    }
 
-/** Returns machines that start with another package and other upstream executables. */
-static BareMachines withPackage(Path work, Path file, String binaries) throws IOException {
-return new BareMachines(work, binaries, file);
-}
+    /** Returns machines that start with another package and other upstream executables. */
+    static BareMachines withPackage(Path work, Path file, String binaries) throws IOException {
+        return new BareMachines(work, binaries, file);
+    }
 
-private BareMachines(Path work, @Nullable String binaries, @Nullable Path otherPackage) throws IOException {
-this.work = work;
+    private BareMachines(Path work, @Nullable String binaries, @Nullable Path otherPackage) throws IOException {
+        this.work = work;
         String upstream = Files.createDirectories(work.resolve("files"))
                 .resolve("upstream")
                 .toString();
-        
+
         shell.run(
                         binaries == null
                                 ? List.of(Shell.statemesh(), "host", "download", upstream)
@@ -57,12 +57,12 @@ this.work = work;
                 .succeeded();
         String image = System.getProperty("statemesh.image");
         if (otherPackage != null) {
-shell.run(command("image", otherPackage)).succeeded();
-} else if (image == null) {
-shell.run(command("image")).succeeded();
-} else {
-Files.createSymbolicLink(work.resolve("image"), Path.of(image));
-}
+            shell.run(command("image", otherPackage)).succeeded();
+        } else if (image == null) {
+            shell.run(command("image")).succeeded();
+        } else {
+            Files.createSymbolicLink(work.resolve("image"), Path.of(image));
+        }
         lan = start("lan");
     }
 
@@ -88,26 +88,29 @@ Files.createSymbolicLink(work.resolve("image"), Path.of(image));
     }
 
     /** Shuts a machine down with systemd, and boots its disk again. */
-void reboot(int number, String hostName, String disk) throws IOException {
-ProcessHandle machine = ProcessHandle.of(pidOf(number)).orElseThrow();
-run(number, "systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
-assertThat(machine.onExit()).succeedsWithin(Duration.ofMinutes(5));
-powerOff(number);
-powerOn(number, hostName, disk);
-}
+    void reboot(int number, String hostName, String disk) throws IOException {
+        ProcessHandle machine = ProcessHandle.of(pidOf(number)).orElseThrow();
+        run(number, "systemd-run --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
+        assertThat(machine.onExit()).succeedsWithin(Duration.ofMinutes(5));
+        powerOff(number);
+        powerOn(number, hostName, disk);
+    }
 
-/** Installs a package that {@link #buildPackage} has written to {@code /srv}. */
-void install(int number, String version) {
-run(number, "dpkg --force-unsafe-io --install /srv/statemesh_" + version + "_amd64.deb");
-}
+    /** Installs a package that {@link #buildPackage} has written to {@code /srv}. */
+    void install(int number, String version) {
+        run(number, "dpkg --force-unsafe-io --install /srv/statemesh_" + version + "_amd64.deb");
+    }
 
-/** @param statemesh the script at the root of a checkout that has been packaged */
-static Path buildPackage(String statemesh, String version, Path folder) {
-String deb = Path.of(statemesh).resolveSibling("product/packages/deb").toString();
-return Path.of(new Shell().run(deb, "--version", version, "--output", folder.toString()).succeeded().strip());
-}
+    /** @param statemesh the script at the root of a checkout that has been packaged */
+    static Path buildPackage(String statemesh, String version, Path folder) {
+        String deb = Path.of(statemesh).resolveSibling("product/packages/deb").toString();
+        return Path.of(new Shell()
+                .run(deb, "--version", version, "--output", folder.toString())
+                .succeeded()
+                .strip());
+    }
 
-Shell.Result attempt(int number, String script) {
+    Shell.Result attempt(int number, String script) {
         return shell.run(command(
                 "exec",
                 number,
@@ -125,15 +128,17 @@ Shell.Result attempt(int number, String script) {
     }
 
     /** Runs a program of the test's own machine in the network namespace of a bare machine. */
-void runBeside(int number, String... command) throws IOException {
-shell.run(Stream.concat(Stream.of("nsenter", "--net", "--target=" + pidOf(number)), Stream.of(command)).toList()).succeeded();
-}
+    void runBeside(int number, String... command) throws IOException {
+        shell.run(Stream.concat(Stream.of("nsenter", "--net", "--target=" + pidOf(number)), Stream.of(command))
+                        .toList())
+                .succeeded();
+    }
 
-private long pidOf(int number) throws IOException {
-return Long.parseLong(Files.readString(work.resolve(number + ".pid")).strip());
-}
+    private long pidOf(int number) throws IOException {
+        return Long.parseLong(Files.readString(work.resolve(number + ".pid")).strip());
+    }
 
-void refuses(int number, String script, String message) {
+    void refuses(int number, String script, String message) {
         Shell.Result result = attempt(number, script);
         assertThat(result.exitCode()).as(result.all()).isNotZero();
         assertThat(result.err().replaceAll("\\s+", " ")).contains(message);

@@ -29,7 +29,7 @@ public final class Shell {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, String> environment = new HashMap<>();
-private Duration limit = LIMIT;
+    private Duration limit = LIMIT;
 
     /** What a command printed, and how it ended. */
     public record Result(int exitCode, String out, String err) {
@@ -63,11 +63,11 @@ private Duration limit = LIMIT;
     }
 
     Shell limitedTo(Duration time) {
-limit = time;
-return this;
-}
+        limit = time;
+        return this;
+    }
 
-public Shell with(String variable, String value) {
+    public Shell with(String variable, String value) {
         environment.put(variable, value);
         return this;
     }

@@ -43,11 +43,13 @@ public final class Turn {
     }
 
     /** Returns whether any machine has had the turn within this time. */
-public boolean wasHeldWithin(Duration time) {
-return stored.read().filter(claim -> claim.until().plus(time).isAfter(clock.instant())).isPresent();
-}
+    public boolean wasHeldWithin(Duration time) {
+        return stored.read()
+                .filter(claim -> claim.until().plus(time).isAfter(clock.instant()))
+                .isPresent();
+    }
 
-/** Takes or extends the turn without waiting. Returns the other holder if there is one. */
+    /** Takes or extends the turn without waiting. Returns the other holder if there is one. */
     public Optional<String> take(String holder, Duration term) {
         return stored.change(present -> present.filter(
                                 claim -> isValid(claim) && !claim.holder().equals(holder))

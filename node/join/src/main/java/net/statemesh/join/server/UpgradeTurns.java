@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
-import java.util.List;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Labels;
@@ -38,9 +38,9 @@ final class UpgradeTurns {
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
     /** The previous node may have lost its replicas. The limit keeps a customer's placement rule from halting the upgrade. */
-private static final Duration MAX_SPREAD_WAIT = Duration.ofMinutes(10);
+    private static final Duration MAX_SPREAD_WAIT = Duration.ofMinutes(10);
 
-private static final String PAUSE_HOLDER = "the previous machine";
+    private static final String PAUSE_HOLDER = "the previous machine";
     private static final int IDLE_POLL_SECONDS = 60;
     private static final int BUSY_POLL_SECONDS = 10;
     private static final int MAX_POLLS_PER_SECOND = 2;
@@ -102,7 +102,7 @@ private static final String PAUSE_HOLDER = "the previous machine";
         Optional<String> obstacle = (hasFailed(machine, target) ? Optional.<String>empty() : halt(machine, target))
                 .or(() -> machine.role() == Role.EDGE ? unavailableEdge(machine) : endangeredVolume(machine))
                 .or(() -> endangeredApplication(machine))
-.or(() -> turn.take(machine.name(), TERM).map(UpgradeTurns::busy));
+                .or(() -> turn.take(machine.name(), TERM).map(UpgradeTurns::busy));
         if (obstacle.isEmpty()) {
             releases.change(
                     machine.name(),
@@ -153,20 +153,32 @@ private static final String PAUSE_HOLDER = "the previous machine";
     }
 
     private Optional<String> endangeredApplication(MachineRelease node) {
-if (!turn.wasHeldWithin(MAX_SPREAD_WAIT) && !Turn.ofControlMachines(client, clock).wasHeldWithin(MAX_SPREAD_WAIT)) {
-return Optional.empty();
-}
-return client.pods().inAnyNamespace().withLabel(Labels.APPLICATION).withField("spec.nodeName", node.name()).list().getItems().stream()
-.filter(pod -> UpgradeRules.hasLastReplicas(node.name(), podsOfSameApplication(pod)))
-.findFirst()
-.map(pod -> "the pod " + pod.getMetadata().getName() + " has no ready replica on another node");
-}
+        if (!turn.wasHeldWithin(MAX_SPREAD_WAIT)
+                && !Turn.ofControlMachines(client, clock).wasHeldWithin(MAX_SPREAD_WAIT)) {
+            return Optional.empty();
+        }
+        return client
+                .pods()
+                .inAnyNamespace()
+                .withLabel(Labels.APPLICATION)
+                .withField("spec.nodeName", node.name())
+                .list()
+                .getItems()
+                .stream()
+                .filter(pod -> UpgradeRules.hasLastReplicas(node.name(), podsOfSameApplication(pod)))
+                .findFirst()
+                .map(pod -> "the pod " + pod.getMetadata().getName() + " has no ready replica on another node");
+    }
 
-private List<Pod> podsOfSameApplication(Pod pod) {
-return client.pods().inNamespace(pod.getMetadata().getNamespace()).withLabel(Labels.APPLICATION, pod.getMetadata().getLabels().get(Labels.APPLICATION)).list().getItems();
-}
+    private List<Pod> podsOfSameApplication(Pod pod) {
+        return client.pods()
+                .inNamespace(pod.getMetadata().getNamespace())
+                .withLabel(Labels.APPLICATION, pod.getMetadata().getLabels().get(Labels.APPLICATION))
+                .list()
+                .getItems();
+    }
 
-private Optional<String> unavailableEdge(MachineRelease machine) {
+    private Optional<String> unavailableEdge(MachineRelease machine) {
         EdgeMachines edges = new EdgeMachines(client, clock);
         int port = ZoneSettings.from(edges.settings()).httpsPort();
         return edges.list().stream()

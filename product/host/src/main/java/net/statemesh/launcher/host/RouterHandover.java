@@ -60,13 +60,13 @@ public final class RouterHandover implements Services {
             startStandby(before.get(), router.get());
         }
         if (router.isPresent() && find(installed(), STANDBY).isPresent()) {
-// It starts alone, because it serves slowly while it competes with other starting processes.
-services.start(List.of(router.get()));
-if (becomesReady(ROUTER, STATUS_PORT)) {
-services.remove(STANDBY);
-}
-}
-services.start(wanted);
+            // It starts alone, because it serves slowly while it competes with other starting processes.
+            services.start(List.of(router.get()));
+            if (becomesReady(ROUTER, STATUS_PORT)) {
+                services.remove(STANDBY);
+            }
+        }
+        services.start(wanted);
     }
 
     /** A failure does not prevent the restart, because the router's certificate may be about to expire. */

@@ -43,10 +43,15 @@ final class MachinesJourney extends Journey implements Journey.WithFinish {
             assertThat(runtime.succeeded()).containsPattern("(runc|containerd) \\d+\\.\\d+");
         });
         eventually(() -> {
-List<String> releases = on(Setup.CONTROL_MACHINE, "statemesh zone upgrade --status -o json").json().findValuesAsText("release");
-assertThat(releases).hasSize(setup.zone().nodes().size() + 1).doesNotContain("").containsOnly(releases.getFirst());
-});
-assertThat(owner().statemesh("zone", "invite", "-", "--name", "mine").exitCode())
+            List<String> releases = on(Setup.CONTROL_MACHINE, "statemesh zone upgrade --status -o json")
+                    .json()
+                    .findValuesAsText("release");
+            assertThat(releases)
+                    .hasSize(setup.zone().nodes().size() + 1)
+                    .doesNotContain("")
+                    .containsOnly(releases.getFirst());
+        });
+        assertThat(owner().statemesh("zone", "invite", "-", "--name", "mine").exitCode())
                 .isEqualTo(4);
         assertThat(owner().statemesh("node", "revoke", "node-1", "--yes").exitCode())
                 .isEqualTo(4);

@@ -28,8 +28,8 @@ public final class Rebalancer implements Daemon.Turn {
 
     /** A better node must be available for this long, so that one that keeps failing attracts no replicas. */
     private static final Duration STABLE_FOR = Duration.ofMinutes(10);
-/** The wait is shorter while the loss of one node would stop the application. */
-private static final Duration STABLE_FOR_IF_ON_ONE_NODE = Duration.ofMinutes(2);
+    /** The wait is shorter while the loss of one node would stop the application. */
+    private static final Duration STABLE_FOR_IF_ON_ONE_NODE = Duration.ofMinutes(2);
 
     private final KubernetesClient client;
     private final ZoneCache cache;
@@ -58,7 +58,8 @@ private static final Duration STABLE_FOR_IF_ON_ONE_NODE = Duration.ofMinutes(2);
                     .ifPresent(pod -> moves.add(new Move(pod, key, unevenSince.getOrDefault(key, now))));
         }
         Optional<Move> due = moves.stream()
-                .filter(move -> !move.since().plus(delay(move)).isAfter(now)).min(Comparator.comparing(Move::since));
+                .filter(move -> !move.since().plus(delay(move)).isAfter(now))
+                .min(Comparator.comparing(Move::since));
         due.ifPresent(moves::remove);
         unevenSince = moves.stream().collect(Collectors.toMap(Move::application, Move::since));
         due.ifPresent(move -> ExactPatch.annotate(client, move.pod(), Rebalancing.mark(move.pod(), now)));
@@ -66,11 +67,14 @@ private static final Duration STABLE_FOR_IF_ON_ONE_NODE = Duration.ofMinutes(2);
     }
 
     private Duration delay(Move move) {
-String node = move.pod().getSpec().getNodeName();
-return cache.podsOfApplication(move.application()).stream().allMatch(pod -> node.equals(pod.getSpec().getNodeName())) ? STABLE_FOR_IF_ON_ONE_NODE : STABLE_FOR;
-}
+        String node = move.pod().getSpec().getNodeName();
+        return cache.podsOfApplication(move.application()).stream()
+                        .allMatch(pod -> node.equals(pod.getSpec().getNodeName()))
+                ? STABLE_FOR_IF_ON_ONE_NODE
+                : STABLE_FOR;
+    }
 
-private boolean hasQuota(Pod pod) {
+    private boolean hasQuota(Pod pod) {
         String name = pod.getMetadata().getNamespace();
         Project project = cache.projects().getIndexer().getByKey(name);
         return project != null
