@@ -215,6 +215,10 @@ public final class Router implements AutoCloseable {
             parts.keep(Daemon.start(
                     "limit-sharing", Set.of(UncheckedIOException.class), () -> sharing.report(peers.group())));
         }
+        if (environment.sharesPorts() && routes.get().zone() != null) {
+            // An open port takes connections from the other router, so this one must be able to serve them.
+            awaitAtStart(contexts.prepare());
+        }
         protocols.serveHttp3(contexts, regularLoops().getFirst());
         protocols.serveHttp(contexts, slowWork, issued);
         serveNames(config, watch);
@@ -269,11 +273,14 @@ public final class Router implements AutoCloseable {
         }
         ZoneSettings settings = routes.get().zone();
         if (isNew && settings != null && !settings.edge().acme().isEmpty()) {
-            certificates
-                    .orTimeout(environment.patience().toMillis(), TimeUnit.MILLISECONDS)
-                    .handle((_, _) -> "")
-                    .join();
+            awaitAtStart(certificates);
         }
+    }
+
+    private void awaitAtStart(CompletableFuture<?> work) {
+        work.orTimeout(environment.patience().toMillis(), TimeUnit.MILLISECONDS)
+                .handle((_, _) -> "")
+                .join();
     }
 
     /** Catches exceptions, because the scheduler would cancel the task and with it all timeouts. */

@@ -111,6 +111,11 @@ public final class SniContexts implements AsyncMapping<String, SslContext> {
         });
     }
 
+    /** Builds the context of the zone's wildcard certificate. A failure is logged, and a handshake tries again. */
+    public CompletableFuture<?> prepare() {
+        return find(new Key(names(null), Use.HTTP));
+    }
+
     @Override
     public Future<SslContext> map(@Nullable String serverName, Promise<SslContext> promise) {
         return map(serverName, Use.HTTP, promise);
