@@ -76,7 +76,7 @@ public final class ZonePki {
         return ensure(processes, _ -> Optional.empty());
     }
 
-    /** @param successor returns the next zone CA for an identity that a rotation has moved to it */
+    /** Issues from the CA that {@code successor} returns, for an identity that a rotation has moved to it. */
     public List<String> ensure(
             List<ZoneIdentity> processes, Function<ZoneIdentity, Optional<CertificateAuthority>> successor)
             throws IOException {
