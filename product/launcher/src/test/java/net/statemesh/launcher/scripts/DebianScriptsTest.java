@@ -79,6 +79,18 @@ class DebianScriptsTest {
     }
 
     @Test
+    void triggerRestartsPatroniAfterPostgresWasReplaced() throws Exception {
+        recording("usr/bin/postgres", "");
+        Path process = Files.createDirectories(machine.root.resolve("proc/8"));
+        Files.createSymbolicLink(process.resolve("exe"), machine.root.resolve("usr/bin/postgres (deleted)"));
+        Files.writeString(process.resolve("cgroup"), "0::/system.slice/postgresql.service\n");
+        assertThat(run("postinst", "triggered")).noneMatch(call -> call.startsWith(RESTART));
+
+        Files.writeString(process.resolve("cgroup"), "0::/system.slice/statemesh-postgres.service\n");
+        assertThat(run("postinst", "triggered")).containsOnlyOnce(RESTART + "statemesh-postgres.service");
+    }
+
+    @Test
     void failedMergeRestartsTheOldUnitsAndDoesNotFailTheInstallation() throws Exception {
         separateUnits();
         recording("usr/bin/statemesh", "exit 2");
