@@ -192,6 +192,9 @@ class RouterHandoverTest {
         @Override
         public void start(List<Service> services) throws IOException {
             for (Service service : services) {
+                if (service.equals(installed.get(service.name())) && running.containsKey(service.name())) {
+                    continue;
+                }
                 stop(service.name());
                 installed.put(service.name(), service);
                 running.put(
