@@ -814,11 +814,10 @@
   </build>
 
   <profiles>
-    <!-- `./build lint` has its own output folder, so that Maven never takes other classes for classes that passed the linters. -->
+    <!-- `./build lint` first deletes the classes that were compiled without this profile. -->
     <profile>
       <id>lint</id>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>

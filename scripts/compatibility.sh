@@ -10,15 +10,13 @@ inaccessible='net.statemesh.cli.apps.RolloutVerdict$*;net.statemesh.cli.apps.Sou
 
 # usage: compatibility [COMMIT]   fails if a program that was compiled against that release would no longer link
 compatibility() {
-  local release=${1:-$last_release} old new tool
+  local release=${1:-$last_release} old libraries tool
   find_release "$release"
-  new=$root/product/launcher/target/packaging/lib
-  rm -rf "$new"
-  build_without_lint launcher
+  build_libraries
   tool=$(fetched_jar "$japicmp")
   # All modules are compared as one set, because a class may move to another module.
-  "$JAVA_HOME/bin/java" -jar "$tool" --old "$(own_jars "$old")" --new "$(own_jars "$new")" \
-    --old-classpath "$(printf '%s:' "$old"/*.jar)" --new-classpath "$(printf '%s:' "$new"/*.jar)" --ignore-missing-classes \
+  "$JAVA_HOME/bin/java" -jar "$tool" --old "$(own_jars "$old")" --new "$(own_jars "$libraries")" \
+    --old-classpath "$(printf '%s:' "$old"/*.jar)" --new-classpath "$(printf '%s:' "$libraries"/*.jar)" --ignore-missing-classes \
     --exclude "$inaccessible" --only-incompatible --error-on-binary-incompatibility | sed '/^Comparing/d; /^WARNING: You are using the option/d' \
     || fail "The public API is not compatible with $release. Restore the members that are marked above." 1
   say "The public API is binary compatible with $release."

@@ -51,8 +51,39 @@ maven_progress() {
 # usage: build_without_lint MODULE [ARG...]   builds a module and its dependencies below target/packaging, without their tests
 build_without_lint() { run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am "${@:2}" | maven_progress >&2; }
 
-# usage: lint [MAVEN_ARG...]   checks the format, and compiles the sources and tests with Error Prone and NullAway below target/lint
-lint() { run_mvn package -Plint -T 1C -DskipTests "$@" | maven_progress >&2 && say "The format check, Error Prone and NullAway found nothing."; }
+# usage: lint [MAVEN_ARG...]   checks the format, and compiles the sources and tests with Error Prone and NullAway
+# Tests and packaging reuse its classes.
+lint() {
+  local stamps=$root/.build/lint status=0
+  mkdir -p "$stamps"
+  rm -rf "$stamps/passed" "$root/product/launcher/target/lib"
+  delete_classes_newer_than "$stamps/ended"
+  touch "$stamps/started"
+  run_mvn package -Plint -T 1C -DskipTests "$@" | maven_progress >&2 || status=$?
+  touch "$stamps/ended"
+  [ "$status" = 0 ] || return "$status"
+  [ $# -gt 0 ] || mv "$stamps/started" "$stamps/passed"
+  say "The format check, Error Prone and NullAway found nothing."
+}
+
+# usage: delete_classes_newer_than FILE   Maven would not compile them again, so the linters would miss their sources.
+delete_classes_newer_than() {
+  local folder
+  for folder in "$root"/*/*/target/{classes,test-classes}; do
+    [ -d "$folder" ] || continue
+    if [ ! -e "$1" ] || [ -n "$(find "$folder" -name '*.class' -newer "$1" -print -quit)" ]; then find "$folder" -name '*.class' -delete; fi
+  done
+}
+
+# usage: build_libraries [MAVEN_ARG...]   sets `libraries` to a folder with the product's jars. The caller has sourced product.sh.
+build_libraries() {
+  libraries=$root/product/launcher/target/lib
+  if [ $# -gt 0 ] || [ ! -d "$libraries" ] || has_changed_since "$root/.build/lint/passed"; then
+    libraries=$root/product/launcher/target/packaging/lib
+    rm -rf "$libraries"
+    build_without_lint launcher "$@"
+  fi
+}
 
 all_modules() { sed -nE 's#^ *<module>(.*)</module>$#\1#p' "$root/pom.xml"; }
 

@@ -6,9 +6,13 @@ product_scripts=$root/product/launcher/src/main/product
 
 # The product is stale if a source is newer, if the JDK is gone, or if the checkout was moved: its class path has absolute paths.
 is_stale() {
-  [ ! -e "$product/complete" ] || [[ $(< "$product/classpath") != "$product"/* ]] || [ ! -x "$(< "$product/complete")/bin/java" ] \
-    || [ -n "$(find "$root/pom.xml" "$root/examples" "$root"/{foundation,region,zone,node,chain,storage,money,clients,product}/*/{pom.xml,src/main} \
-      -newer "$product/complete" -print -quit 2>/dev/null)" ]
+  has_changed_since "$product/complete" || [[ $(< "$product/classpath") != "$product"/* ]] || [ ! -x "$(< "$product/complete")/bin/java" ]
+}
+
+# usage: has_changed_since FILE   succeeds if the file is missing, or older than a source of the product
+has_changed_since() {
+  [ ! -e "$1" ] || [ -n "$(find "$root/pom.xml" "$root/examples" "$root"/{foundation,region,zone,node,chain,storage,money,clients,product}/*/{pom.xml,src/main} \
+    -newer "$1" -print -quit 2>/dev/null)" ]
 }
 
 # Trains the AOT caches at the lowest priority, once for each packaged product. Until they exist, processes only start more slowly.
