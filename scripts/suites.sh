@@ -134,7 +134,7 @@ summarise_classes() {
     }'
 }
 
-# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--binaries DIR] [NAME...]
+# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--finish=NAMES] [--binaries DIR] [NAME...]
 journeys() {
   local engine='' zone='' faults='' binaries='' selected=() classes='' class results=$root/.build/suites/journeys
   while [ $# -gt 0 ]; do
@@ -143,6 +143,7 @@ journeys() {
       --faults) faults=all ;;
       --faults=?*) faults=${1#*=} ;;
       --no-faults) faults=none ;;
+      --finish=?*) properties+=("-Dstatemesh.finish=${1#*=}") ;;
       -*) fail "There is no option '$1'. Run ./build help." 1 ;;
       *) selected+=("$1") ;;
     esac

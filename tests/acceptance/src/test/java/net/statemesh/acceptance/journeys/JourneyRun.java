@@ -2,6 +2,7 @@
 package net.statemesh.acceptance.journeys;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,14 +16,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Performs the journeys on one setup, injects each fault and verifies them again, and then lets them finish.
  *
- * <p>{@code ./build journeys} sets three system properties. {@code statemesh.journeys} selects journeys, {@code statemesh.zone} names the
- * folder of a running zone, and {@code statemesh.faults} selects faults.
+ * <p>{@code ./build journeys} sets four system properties. {@code statemesh.journeys} selects journeys, {@code statemesh.zone} names the
+ * folder of a running zone, {@code statemesh.faults} selects faults, and {@code statemesh.finish} the journeys that finish.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class JourneyRun {
     private final Engine engine;
     private final String[] options;
+    private final List<Capability> finishing;
     private final FaultSelection faults = FaultSelection.parse(System.getProperty("statemesh.faults", "all"));
     private Setup setup;
     private Journeys journeys;
@@ -30,6 +32,8 @@ abstract class JourneyRun {
     JourneyRun(Engine engine, String... options) {
         this.engine = engine;
         this.options = options;
+        String ids = System.getProperty("statemesh.finish", "");
+        this.finishing = ids.isEmpty() ? List.of(Capability.values()) : Capability.select(ids, engine);
     }
 
     @BeforeAll
@@ -96,7 +100,7 @@ abstract class JourneyRun {
     @TestFactory
     @Order(7)
     final Stream<DynamicTest> finish() {
-        return journeys.finish();
+        return journeys.finish(finishing);
     }
 
     private Stream<DynamicTest> after(Fault fault) throws Throwable {

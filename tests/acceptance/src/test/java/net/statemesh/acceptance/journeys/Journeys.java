@@ -91,8 +91,9 @@ final class Journeys implements AutoCloseable {
         return remaining().map(capability -> test(capability, stage, ExecutionMode.CONCURRENT, Journey::verify));
     }
 
-    Stream<DynamicTest> finish() {
+    Stream<DynamicTest> finish(List<Capability> selected) {
         return remaining()
+                .filter(selected::contains)
                 .filter(capability -> all.get(capability) instanceof Journey.WithFinish)
                 .map(capability -> test(
                         capability,

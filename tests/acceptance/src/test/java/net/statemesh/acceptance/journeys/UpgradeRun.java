@@ -95,7 +95,7 @@ abstract class UpgradeRun {
     @TestFactory
     @Order(4)
     final Stream<DynamicTest> theBillIsSettled() {
-        return journeys.finish();
+        return journeys.finish(List.of(Capability.values()));
     }
 
     /** Returns the JVMs that run components or supervisors. The daemon of a mounted file system belongs to its pod, and stays. */
