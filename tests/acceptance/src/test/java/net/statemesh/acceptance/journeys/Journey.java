@@ -33,10 +33,7 @@ abstract class Journey implements AutoCloseable {
     /** Most checks start a JVM, which takes the CPU from the zone. The pause between them grows by a second up to this limit. */
     private static final int MAX_POLL_SECONDS = 6;
 
-    /**
-     * How long a replica waits for a connection that must be denied. Kubernetes pings an exec session every five seconds, and a ping
-     * that arrives as the command ends can discard its output and exit code (kubernetes/kubernetes#60140).
-     */
+    /** How long a replica waits for a connection that must be denied. */
     static final int DENIAL_SECONDS = 2;
 
     /** How long a connection that must succeed may take on a busy machine. */
@@ -122,7 +119,7 @@ abstract class Journey implements AutoCloseable {
     }
 
     static Shell.Result exec(Actor actor, JsonNode pod, String script) {
-        return actor.kubectl("exec", pod.at("/metadata/name").asText(), "--", "busybox", "sh", "-ec", script);
+        return PodScript.run(actor, pod.at("/metadata/name").asText(), script);
     }
 
     static JsonNode json(Actor actor, String... arguments) {

@@ -76,6 +76,7 @@ final class VolumesJourney extends Journey {
 
     private String rewrite() {
         return exec(owner(), "diary", """
+                        set -o pipefail
                         busybox dd if=/dev/urandom of=/data/pages bs=64k count=32 conv=fsync
                         busybox sha256sum /data/pages | busybox cut -c-64
                         """).succeeded();
