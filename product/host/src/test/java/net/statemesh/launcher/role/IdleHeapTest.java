@@ -11,17 +11,21 @@ class IdleHeapTest {
     private static final long MIB = 1 << 20;
 
     private Duration cpu = Duration.ZERO;
+    private Duration machineIdle = Duration.ZERO;
+    private long idleMillisPerInterval = 4_000;
     private long committedMib = 100;
     private long usedMib = 20;
     private int collections;
 
-    private final IdleHeap heap = new IdleHeap(() -> new IdleHeap.Usage(cpu, committedMib * MIB, usedMib * MIB), () -> {
-        collections++;
-        committedMib = 30;
-    });
+    private final IdleHeap heap =
+            new IdleHeap(() -> new IdleHeap.Usage(cpu, machineIdle, committedMib * MIB, usedMib * MIB), () -> {
+                collections++;
+                committedMib = 30;
+            });
 
     private void intervalWith(long cpuMillis) {
         cpu = cpu.plusMillis(cpuMillis);
+        machineIdle = machineIdle.plusMillis(idleMillisPerInterval);
         heap.take();
     }
 
@@ -50,5 +54,21 @@ class IdleHeapTest {
         intervalWith(0);
 
         assertThat(collections).isZero();
+    }
+
+    @Test
+    void starvedProcessWaitsUntilTheMachineHasSpareCpuTime() {
+        idleMillisPerInterval = 200;
+        IntStream.range(0, 10).forEach(_ -> intervalWith(100));
+        assertThat(collections).isZero();
+
+        idleMillisPerInterval = 4_000;
+        intervalWith(100);
+        assertThat(collections).isOne();
+    }
+
+    @Test
+    void readsTheIdleTimeOfThisMachine() {
+        assertThat(IdleHeap.ofThisProcess().machineIdle()).isPositive();
     }
 }
