@@ -19,7 +19,7 @@ final class Probes {
     private static final class Probe {
         private final long round;
         private final int target;
-        private final long endMillis;
+        private long endMillis;
         private int pings;
         private long nextMillis;
         private boolean machine;
@@ -30,6 +30,18 @@ final class Probes {
             this.target = target;
             this.endMillis = nowMillis + Timing.PING_PATIENCE_MILLIS;
             this.nextMillis = nowMillis;
+        }
+
+        private long dueMillis() {
+            return pings < Timing.PINGS ? nextMillis : endMillis;
+        }
+
+        /** A witness that was paused may not have sent its pings or read the responses, so the pause is no evidence. */
+        private void discountPause(long nowMillis) {
+            long lateMillis = nowMillis - dueMillis();
+            if (lateMillis > Timing.PING_MILLIS) {
+                endMillis = Math.max(endMillis + lateMillis, nowMillis + Timing.PING_MILLIS);
+            }
         }
 
         private Message.ProbeReport report() {
@@ -81,6 +93,7 @@ final class Probes {
 
     void tick(long nowMillis, int master) {
         for (Probe probe : probes.values()) {
+            probe.discountPause(nowMillis);
             if (probe.result == null && nowMillis >= probe.endMillis) {
                 conclude(probe, probe.machine ? Reached.MACHINE : Reached.NOTHING, master);
             } else if (probe.result == null && probe.pings < Timing.PINGS && nowMillis >= probe.nextMillis) {
@@ -100,7 +113,7 @@ final class Probes {
         long next = Long.MAX_VALUE;
         for (Probe probe : probes.values()) {
             if (probe.result == null) {
-                next = Math.min(next, probe.pings < Timing.PINGS ? probe.nextMillis : probe.endMillis);
+                next = Math.min(next, probe.dueMillis());
             }
         }
         return next;

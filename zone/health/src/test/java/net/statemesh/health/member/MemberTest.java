@@ -159,6 +159,32 @@ class MemberTest {
     }
 
     @Test
+    void pausedWitnessSendsAllItsPingsBeforeItReports() {
+        introduce();
+        receive(Envelope.MASTER, new Message.ProbeRequest(5, 7));
+        nowMillis += 2 * Timing.PING_PATIENCE_MILLIS;
+        run(Timing.PING_MILLIS);
+        assertThat(sent(Message.ProbeReport.class)).isEmpty();
+
+        run(Timing.PING_PATIENCE_MILLIS);
+        assertThat(receivers(Message.Ping.class)).containsExactly(7, 7, 7);
+        assertThat(sent(Message.ProbeReport.class)).containsExactly(new Message.ProbeReport(5, 7, Reached.NOTHING));
+    }
+
+    @Test
+    void responseThatArrivedWhileTheWitnessWasPausedCounts() {
+        introduce();
+        receive(Envelope.MASTER, new Message.ProbeRequest(5, 7));
+        run(Timing.PING_PATIENCE_MILLIS - 1);
+        nowMillis += Timing.PING_PATIENCE_MILLIS;
+        run(1);
+        member.machineAnswered(5, 7);
+        run(Timing.PING_PATIENCE_MILLIS);
+
+        assertThat(sent(Message.ProbeReport.class)).containsExactly(new Message.ProbeReport(5, 7, Reached.MACHINE));
+    }
+
+    @Test
     void onlyTheMasterIsObeyed() {
         introduce();
         receive(7, new Message.ProbeRequest(5, 8));
