@@ -10,6 +10,7 @@ import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Confirmation;
+import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.build.ZoneRegistry;
@@ -38,13 +39,16 @@ public final class PruneImages implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    @Mixin
+    private final ProjectOption projectOption = new ProjectOption();
+
     public PruneImages(Session session) {
         this.session = session;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        String project = session.context().project().value();
+        String project = projectOption.name(session);
         try (ApiClient api = session.api()) {
             ProjectLookup.require(api, project);
             if (!ShowUsage.hasOwnRegistry(api)) {

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.project.DiskQuota;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.build.ZoneRegistry;
@@ -33,13 +34,16 @@ public final class ShowUsage implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
+    @Mixin
+    private final ProjectOption projectOption = new ProjectOption();
+
     public ShowUsage(Session session) {
         this.session = session;
     }
 
     @Override
     public Integer call() {
-        String project = session.context().project().value();
+        String project = projectOption.name(session);
         try (ApiClient api = session.api()) {
             ProjectLookup.require(api, project);
             JsonNode quota = api.get(ApiPaths.project(project)).at("/spec/quota");

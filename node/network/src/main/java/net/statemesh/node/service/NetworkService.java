@@ -9,11 +9,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
@@ -52,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * pods do not start.
  */
 public final class NetworkService implements AutoCloseable {
-    /** Serves {@code /readyz}, {@code /metrics} and {@code /traffic} at the node's mesh address. */
+    /** Serves {@code /readyz}, {@code /metrics}, {@code /traffic} and {@code /exited} at the node's mesh address. */
     public static final int STATUS_PORT = 10_275;
 
     /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
@@ -65,6 +67,7 @@ public final class NetworkService implements AutoCloseable {
     private static final int POD_MTU_BYTES = 1360;
 
     private static final Duration HOST_CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration DISK_INTERVAL = Duration.ofSeconds(15);
     private static final String PINS = "bpf";
     private static final String NOT_SYNCED =
             "the network service has not yet read pods and network policies from the API server.";
@@ -78,6 +81,7 @@ public final class NetworkService implements AutoCloseable {
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
     private volatile @Nullable NodeApi currentApi;
+    private volatile Map<String, Long> exitedBytes = Map.of();
 
     private NetworkService(NetworkConfig config, Parts parts) {
         this.config = config;
@@ -153,6 +157,14 @@ public final class NetworkService implements AutoCloseable {
         return new NodeUsage(pods::all, datapath::traffic, () -> Optional.ofNullable(currentApi));
     }
 
+    /** Repeats a measurement of this node's exited containers, in bytes by pod UID, and serves it at {@code /exited}. */
+    public void reportExited(Function<Collection<Pod>, Map<String, Long>> measurement) {
+        parts.keep(Daemon.start("exited-containers", Set.of(StateMeshException.class), () -> {
+            exitedBytes = measurement.apply(pods.all());
+            return DISK_INTERVAL;
+        }));
+    }
+
     private void guardHost() throws IOException {
         HostFirewall firewall = new HostFirewall(config.addresses());
         firewall.install();
@@ -215,18 +227,24 @@ public final class NetworkService implements AutoCloseable {
         Metrics metrics = parts.keep(new Metrics(parts.keep(new TrafficFigures(datapath::traffic, pods::all))));
         parts.keep(StatusPages.start(
                 new InetSocketAddress(config.addresses().address().toString(), STATUS_PORT),
-                Map.of(Metrics.PATH, metrics::page, "/readyz", this::readiness, "/traffic", this::traffic)));
+                Map.of(
+                        Metrics.PATH,
+                        metrics::page,
+                        "/readyz",
+                        this::readiness,
+                        "/traffic",
+                        () -> json(datapath.traffic()),
+                        "/exited",
+                        () -> json(exitedBytes))));
     }
 
     private Page readiness() {
         return datapath.isSynced() ? Page.verdict(true, "ok") : Page.verdict(false, NOT_SYNCED);
     }
 
-    private Page traffic() {
+    private static Page json(Object value) {
         return new Page(
-                HttpURLConnection.HTTP_OK,
-                "application/json",
-                Json.tree(datapath.traffic()).toString());
+                HttpURLConnection.HTTP_OK, "application/json", Json.tree(value).toString());
     }
 
     @Override

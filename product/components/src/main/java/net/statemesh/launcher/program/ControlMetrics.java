@@ -93,8 +93,15 @@ final class ControlMetrics {
                 () -> tls(folder, EtcdServer.AUTHORITY, EtcdServer.CLIENT_IDENTITY)));
         NodeReader summaries =
                 parts.keep(new NodeReader(kubelets, node -> URI.create("https://" + node + ":10250/stats/summary")));
+        NodeReader exited = parts.keep(new NodeReader(
+                kubelets, node -> URI.create("http://" + node + ":" + NetworkService.STATUS_PORT + "/exited")));
         parts.keep(new MeasuredQuotas(
-                client, MasterAssembly.USER, master::leads, master::cachedPods, summaries, etcd::measure));
+                client,
+                MasterAssembly.USER,
+                master::leads,
+                master::cachedPods,
+                new MeasuredQuotas.NodeDisks(summaries, exited),
+                etcd::measure));
     }
 
     /** Without a request to the API server, which would time out in a large zone. */

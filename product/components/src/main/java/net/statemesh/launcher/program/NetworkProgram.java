@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.NetworkOptions;
@@ -18,6 +19,7 @@ import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
+import net.statemesh.node.usage.ExitedContainers;
 
 /** The pod network of a machine that runs an upstream kubelet. */
 public final class NetworkProgram implements Program {
@@ -79,7 +81,9 @@ public final class NetworkProgram implements Program {
     }
 
     private static NetworkService start(NetworkConfig config, RoleOptions options) throws IOException {
-        return NetworkService.start(config, () -> KubeconfigAccess.of(options));
+        NetworkService service = NetworkService.start(config, () -> KubeconfigAccess.of(options));
+        service.reportExited(pods -> ExitedContainers.measure(pods, ContainerdPaths.SOCKET));
+        return service;
     }
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {

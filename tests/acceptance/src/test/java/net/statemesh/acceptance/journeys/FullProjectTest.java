@@ -44,6 +44,7 @@ class FullProjectTest {
             try (SteadyRequests requests = steadyRequests(url)) {
                 fillVolumes();
                 fillContainer();
+                fillFinishedPod();
                 fillBucket();
                 fillRegistry();
                 fillApiObjects();
@@ -91,6 +92,28 @@ class FullProjectTest {
             verify();
         }
 
+        private void fillFinishedPod() {
+            owner().kubectl(
+                            "run",
+                            "leftover",
+                            "--restart=Never",
+                            "--image=" + imageOf("scratch"),
+                            "--command",
+                            "--",
+                            "busybox",
+                            "dd",
+                            "if=/dev/zero",
+                            "of=/tmp/fill",
+                            "bs=1M",
+                            "count=48")
+                    .succeeded();
+            eventually(
+                    () -> assertThat(owner().kubectl("get", "events", "--field-selector=involvedObject.name=leftover")
+                                    .succeeded())
+                            .contains("quota ephemeralStorage of 32Mi"));
+            eventually(() -> assertRefused(owner().kubectl("get", "pod", "leftover"), "NotFound"));
+        }
+
         /** Buckets, and the file systems in them, are on a volume of the project. */
         private void fillBucket() {
             owner().ok("buckets", "create", "films", "--no-wait");
@@ -108,7 +131,7 @@ class FullProjectTest {
             verify();
             owner().kubectl("delete", "application", "films", "--ignore-not-found")
                     .succeeded();
-            owner().ok("projects", "prune-images", "--releases", "--yes");
+            owner().ok("projects", "prune-images", "-p", customer.name(), "--releases", "--yes");
             Files.delete(site.resolve("film.mp4"));
             eventually(() -> owner().ok(deploy));
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.StatusConditions;
 
 /** Chooses the pods to evict from one node. The quota applies to each node, so a false report harms no other. Pure. */
 final class EphemeralQuota {
@@ -20,21 +21,28 @@ final class EphemeralQuota {
 
     private EphemeralQuota() {}
 
-    /** Takes each project's largest pods until the others fit. The summary is the kubelet's, and limits are in bytes. */
-    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, Map<String, Long> limits) {
+    /** Takes each project's finished pods, and then its largest, until the others fit. The summary is the kubelet's. Sizes are in bytes. */
+    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, JsonNode exited, Map<String, Long> limits) {
         Map<String, Long> reported = new HashMap<>();
         summary.path("pods")
                 .forEach(pod -> reported.put(
                         pod.at("/podRef/uid").asText(),
                         Math.clamp(pod.at("/ephemeral-storage/usedBytes").asLong(), 0, MAX_POD_BYTES)));
-        ToLongFunction<Pod> bytes =
-                pod -> reported.getOrDefault(pod.getMetadata().getUid(), 0L);
+        ToLongFunction<Pod> bytes = pod -> (StatusConditions.isFinished(pod)
+                        ? 0
+                        : reported.getOrDefault(pod.getMetadata().getUid(), 0L))
+                + Math.clamp(exited.path(pod.getMetadata().getUid()).asLong(), 0, MAX_POD_BYTES);
+        Comparator<Pod> keptFirst =
+                Comparator.<Pod, Boolean>comparing(StatusConditions::isFinished).thenComparingLong(bytes);
         Map<String, Long> sums = new HashMap<>();
         List<Eviction> evictions = new ArrayList<>();
-        for (Pod pod : pods.stream().sorted(Comparator.comparingLong(bytes)).toList()) {
+        for (Pod pod : pods.stream().sorted(keptFirst).toList()) {
             String project = pod.getMetadata().getNamespace();
             long limit = limits.getOrDefault(project, Long.MAX_VALUE);
-            if (sums.merge(project, bytes.applyAsLong(pod), Long::sum) > limit) {
+            long sum = sums.getOrDefault(project, 0L) + bytes.applyAsLong(pod);
+            if (sum <= limit) {
+                sums.put(project, sum);
+            } else {
                 evictions.add(new Eviction(
                         pod,
                         "The pod was evicted, because the project's container files and logs on %s exceed its quota ephemeralStorage of %s. This pod used %dMi. Write to a volume, or ask the zone administrator for a larger quota."

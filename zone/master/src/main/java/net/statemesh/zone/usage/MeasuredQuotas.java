@@ -21,7 +21,6 @@ import java.util.stream.Gatherers;
 import net.statemesh.api.Informers;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
-import net.statemesh.api.StatusConditions;
 import net.statemesh.api.project.DiskQuota;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectPhase;
@@ -47,25 +46,28 @@ public final class MeasuredQuotas implements AutoCloseable {
         Map<String, Long> measure(Map<String, Long> limits) throws IOException, InterruptedException;
     }
 
+    /** Reads the kubelets' full statistics, and the bytes of exited containers by pod UID. */
+    public record NodeDisks(NodeReader summaries, NodeReader exited) {}
+
     private final KubernetesClient client;
     private final Parts parts = new Parts();
     private final SharedIndexInformer<Project> projects;
     private final CompletableFuture<Void> synced;
     private final EventRecorder events;
 
-    /** Starts two loops that work while this master leads. {@code summaries} reads the kubelets' full statistics. */
+    /** Starts two loops that work while this master leads. */
     public MeasuredQuotas(
             KubernetesClient client,
             String actor,
             BooleanSupplier leads,
             Supplier<Optional<List<Pod>>> pods,
-            NodeReader summaries,
+            NodeDisks disks,
             ObjectSizes objects) {
         this.client = client;
         events = parts.keep(new EventRecorder(client, actor, Clock.systemUTC()));
         projects = parts.keep(Informers.lean(client.resources(Project.class)).exceptionHandler((_, _) -> true));
         synced = projects.start().toCompletableFuture();
-        repeat(DiskQuota.EPHEMERAL_STORAGE, leads, limits -> evict(pods.get().orElse(List.of()), summaries, limits));
+        repeat(DiskQuota.EPHEMERAL_STORAGE, leads, limits -> evict(pods.get().orElse(List.of()), disks, limits));
         repeat(
                 DiskQuota.API_OBJECTS,
                 leads,
@@ -107,16 +109,19 @@ public final class MeasuredQuotas implements AutoCloseable {
         return limits;
     }
 
-    private void evict(List<Pod> pods, NodeReader summaries, Map<String, Long> limits) {
+    private void evict(List<Pod> pods, NodeDisks disks, Map<String, Long> limits) {
         Map<String, List<Pod>> byNode = pods.stream()
                 .filter(pod -> limits.containsKey(pod.getMetadata().getNamespace()))
-                .filter(pod -> pod.getStatus().getHostIP() != null && !StatusConditions.isFinished(pod))
+                .filter(pod -> pod.getStatus().getHostIP() != null)
                 .collect(Collectors.groupingBy(pod -> pod.getStatus().getHostIP()));
         byNode.entrySet().stream()
                 .gather(Gatherers.mapConcurrent(
                         MAX_CONCURRENT_READS,
                         node -> EphemeralQuota.evictions(
-                                node.getValue(), summaries.read(node.getKey()).join(), limits)))
+                                node.getValue(),
+                                disks.summaries().read(node.getKey()).join(),
+                                disks.exited().read(node.getKey()).join(),
+                                limits)))
                 .flatMap(List::stream)
                 .forEach(this::evict);
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class EphemeralQuotaTest {
     private final ObjectNode summary = Json.object();
+    private final ObjectNode exited = Json.object();
 
     @Test
     void largestPodsOfTheProjectAreEvictedUntilTheRestFits() {
@@ -34,8 +35,32 @@ class EphemeralQuotaTest {
                 .containsExactly("a", "b");
     }
 
+    @Test
+    void finishedPodsAreRemovedBeforeRunningOnes() {
+        assertThat(evicted(List.of(finished("job", 30), finished("small", 10), pod("shop", "web", 80))))
+                .containsExactly("job");
+    }
+
+    @Test
+    void exitedContainersOfARunningPodCount() {
+        exited.put("web", 30);
+
+        assertThat(evicted(List.of(pod("shop", "web", 80), finished("small", 10))))
+                .containsExactly("web");
+    }
+
+    private Pod finished(String uid, long bytes) {
+        exited.put(uid, bytes);
+        return pod("shop", uid, 0)
+                .edit()
+                .withNewStatus()
+                .withPhase("Succeeded")
+                .endStatus()
+                .build();
+    }
+
     private List<String> evicted(List<Pod> pods) {
-        return EphemeralQuota.evictions(pods, summary, Map.of("shop", 100L, "blog", 100L)).stream()
+        return EphemeralQuota.evictions(pods, summary, exited, Map.of("shop", 100L, "blog", 100L)).stream()
                 .map(each -> each.pod().getMetadata().getUid())
                 .toList();
     }
