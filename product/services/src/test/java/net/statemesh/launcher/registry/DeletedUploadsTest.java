@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeletedUploadsTest {
     @Test
@@ -24,6 +26,23 @@ class DeletedUploadsTest {
             uploads.take();
 
             assertThat(writer.length()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw, 5000000, false", "r, 5000000, true", "rw, 4000000, true"})
+    void layerIsRemovedOnlyIfItIsStillWrittenAfterItsCommit(String mode, int bytes, boolean stays, @TempDir Path root)
+            throws Exception {
+        Path upload = Files.write(root.resolve("upload"), new byte[bytes]);
+        Path layer = Files.createDirectories(root.resolve("blobs/sha256/ab/" + "ab".repeat(32)))
+                .resolve("data");
+        try (RandomAccessFile request = new RandomAccessFile(upload.toFile(), mode)) {
+            Files.move(upload, layer);
+
+            new DeletedUploads(ProcessHandle.current()::pid).take();
+
+            assertThat(Files.exists(layer)).isEqualTo(stays);
+            assertThat(request.length()).isEqualTo(stays ? bytes : 0);
         }
     }
 }
