@@ -262,7 +262,7 @@ class UpgradeTurnsTest {
             assertThat(ask(2)).isEmpty();
             finish(2);
 
-            assertThat(ask(3)).startsWith("the pod pinned-");
+            assertThat(ask(3)).startsWith("the application pinned ");
             zone.advance(Duration.ofMinutes(10));
             assertThat(ask(3)).isEmpty();
         } finally {

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import net.statemesh.api.StatusConditions;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.join.grant.MachineRelease;
 import net.statemesh.join.grant.MachineRelease.Role;
@@ -66,19 +64,5 @@ final class UpgradeRules {
                 && (volume.phase() == VolumeStatus.Phase.UNAVAILABLE
                         || copies.stream()
                                 .anyMatch(copy -> !copy.whole() && !copy.node().equals(node)));
-    }
-
-    /** Returns whether an application has several replicas, and is ready only on this node. */
-    static boolean hasLastReplicas(String node, List<Pod> podsOfApplication) {
-        List<Pod> replicas = podsOfApplication.stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && !StatusConditions.isFinished(pod))
-                .toList();
-        return replicas.size() > 1
-                && replicas.stream()
-                        .filter(StatusConditions::isReady)
-                        .map(pod -> pod.getSpec().getNodeName())
-                        .distinct()
-                        .toList()
-                        .equals(List.of(node));
     }
 }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.server;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Labels;
@@ -15,6 +13,7 @@ import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.join.grant.EdgeMachines;
 import net.statemesh.join.grant.GrantStore;
+import net.statemesh.join.grant.LastReplicas;
 import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.MachineRelease;
 import net.statemesh.join.grant.MachineRelease.Role;
@@ -157,25 +156,7 @@ final class UpgradeTurns {
                 && !Turn.ofControlMachines(client, clock).wasHeldWithin(MAX_SPREAD_WAIT)) {
             return Optional.empty();
         }
-        return client
-                .pods()
-                .inAnyNamespace()
-                .withLabel(Labels.APPLICATION)
-                .withField("spec.nodeName", node.name())
-                .list()
-                .getItems()
-                .stream()
-                .filter(pod -> UpgradeRules.hasLastReplicas(node.name(), podsOfSameApplication(pod)))
-                .findFirst()
-                .map(pod -> "the pod " + pod.getMetadata().getName() + " has no ready replica on another node");
-    }
-
-    private List<Pod> podsOfSameApplication(Pod pod) {
-        return client.pods()
-                .inNamespace(pod.getMetadata().getNamespace())
-                .withLabel(Labels.APPLICATION, pod.getMetadata().getLabels().get(Labels.APPLICATION))
-                .list()
-                .getItems();
+        return LastReplicas.on(node.name(), client);
     }
 
     private Optional<String> unavailableEdge(MachineRelease machine) {

@@ -9,8 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.join.grant.LastReplicas;
 import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.MachineTrust;
 
@@ -21,6 +23,9 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
 
     /** A customer's failing pod must not hold up the rotation. */
     private static final Duration MAX_POD_WAIT = Duration.ofMinutes(2);
+
+    /** The master needs about three minutes to move a replica to another node. */
+    private static final Duration MAX_SPREAD_WAIT = Duration.ofMinutes(5);
 
     /** Machines take turns if they restart a kubelet or a router. */
     void distribute(String authorities, boolean restartsKubelets) throws IOException {
@@ -51,6 +56,9 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
     }
 
     private void update(MachineTrust trust, String name, boolean restartsKubelet) throws IOException {
+        if (restartsKubelet) {
+            awaitBriefly(name, MAX_SPREAD_WAIT, _ -> LastReplicas.on(name, client));
+        }
         Set<String> ready = restartsKubelet ? steps.get(() -> pods(name, true)) : Set.of();
         steps.call(() -> trust.request(name));
         steps.await(
@@ -58,16 +66,26 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
                 () -> trust.isBehind(name) ? Optional.of("it has not confirmed the zone's CAs") : Optional.empty(),
                 "start the machine, and upgrade it if it runs an earlier release",
                 "or go on without it: --without " + name);
+        awaitBriefly(
+                name,
+                MAX_POD_WAIT,
+                elapsed -> ready.isEmpty()
+                                || (elapsed.compareTo(SETTLING) > 0 && Collections.disjoint(ready, pods(name, false)))
+                        ? Optional.empty()
+                        : Optional.of("waiting for its pods to be ready"));
+        steps.progress().done(name, restartsKubelet ? "has new certificates" : "refuses the old keys");
+    }
+
+    /** Goes on after the limit, and always before the step would time out. */
+    private void awaitBriefly(String name, Duration limit, Function<Duration, Optional<String>> missing)
+            throws IOException {
+        Duration longest =
+                Collections.min(List.of(limit, steps.progress().timeout().dividedBy(2)));
         long startNanos = System.nanoTime();
         steps.await(name, () -> {
             Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-            return ready.isEmpty()
-                            || elapsed.compareTo(MAX_POD_WAIT) > 0
-                            || (elapsed.compareTo(SETTLING) > 0 && Collections.disjoint(ready, pods(name, false)))
-                    ? Optional.empty()
-                    : Optional.of("waiting for its pods to be ready");
+            return elapsed.compareTo(longest) > 0 ? Optional.empty() : missing.apply(elapsed);
         });
-        steps.progress().done(name, restartsKubelet ? "has new certificates" : "refuses the old keys");
     }
 
     private Set<String> pods(String node, boolean areReady) {

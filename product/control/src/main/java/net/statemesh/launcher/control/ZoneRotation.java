@@ -23,11 +23,15 @@ import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
+import net.statemesh.identity.Identity;
 import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.MachineTrust;
 import net.statemesh.join.grant.Turn;
+import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
+import net.statemesh.zone.install.PublicAuthority;
 
 /** Leads all machines through the {@linkplain RotationPhase phases} of a rotation. Any control machine can repeat any operation. */
 public final class ZoneRotation {
@@ -116,11 +120,21 @@ public final class ZoneRotation {
         advance(keys, RotationPhase.RETIRING);
         nodes.distribute(keys.trusted(RotationPhase.RETIRING), false);
         steps.call(this::updateApiServices);
+        steps.call(this::storePublicAuthority);
         // API servers only add to the client CAs in this ConfigMap, and they recreate it.
         steps.call(() -> client.configMaps()
                 .inNamespace("kube-system")
                 .withName("extension-apiserver-authentication")
                 .delete());
+    }
+
+    /** The new key enters the API only when the old credentials can no longer read it. */
+    private void storePublicAuthority() {
+        ZoneFolder folder = machine.folder();
+        new PublicAuthority(client)
+                .replace(
+                        machine.settings(),
+                        Identity.load(folder.certificate(ZonePki.PUBLIC_CA), folder.key(ZonePki.PUBLIC_CA)));
     }
 
     public Status status() throws IOException {

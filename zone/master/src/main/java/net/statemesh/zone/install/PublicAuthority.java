@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -78,6 +79,11 @@ public final class PublicAuthority {
             secret = create(secret(name, authority.get()));
         }
         return new Pair(decoded(secret, CERTIFICATE), decoded(secret, KEY));
+    }
+
+    /** Stores the CA that has succeeded the present one. */
+    public void replace(ZoneSettings zone, Identity authority) {
+        client.resource(secret(secretName(zone), authority)).createOr(NonDeletingOperation::update);
     }
 
     private @Nullable Secret find(String name) {
