@@ -29,6 +29,7 @@ final class Redaction {
                     "(://)[^\\s\"]*(?=@)",
                     // Webhooks and RPC providers have their key in the path.
                     "(://[^\\s/?\"]++[/?])(?!(?:readyz|healthz?)\\s)[^\\s\"]+",
+                    "(\\bPOST /)\\S+",
                     "()eyJ[\\w.=-]{10,}",
                     "()\\b(?:AKIA|ASIA)[A-Z0-9]{16}",
                     "()\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b")

@@ -101,6 +101,7 @@ class SupportBundleTest {
                 "AWS_SECRET_ACCESS_KEY=hunter2",
                 "{\\\"password\\\": \\\"two words hunter2\\\"}",
                 "sent Bearer hunter2",
+                "404: Cannot POST /hooks/hunter2",
                 "run --token hunter2",
                 "postgres://billing:hunter2@db:5432",
                 "postgres://billing:hunter2/x@db",

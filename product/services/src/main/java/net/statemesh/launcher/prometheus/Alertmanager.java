@@ -48,9 +48,9 @@ public record Alertmanager(ZoneFolder folder) {
     private static final String CERTIFICATE = "alerts.crt";
     private static final String KEY = "alerts.key";
 
-    /** Before version 0.26, it logs the URL of a webhook that fails. The filter outlives SIGTERM, so that the server can still log. */
+    /** Before version 0.26, it logs the URL of a webhook that fails, and the body of a response can repeat it. The filter outlives SIGTERM, so that the server can still log. */
     private static final String HIDING_URLS =
-            "exec \"$@\" 2> >(trap '' TERM; exec sed -uE 's#https?://[^ \"]+#URL#g' >&2)";
+            "exec \"$@\" 2> >(trap '' TERM; exec sed -uE 's#https?://[^ \"]+#URL#g; s#(status code [0-9]+):.*#\\1#' >&2)";
 
     /** Services install no packages, so this prepares for a receiver that is set later. */
     public static void installIfAvailable(boolean mayInstall, Consumer<String> progress) {
