@@ -29,12 +29,14 @@ type Machine = Resource<
 
 const title = ({ name, subject, machine }: Check) => [name, subject, machine && `on ${machine}`].filter(Boolean).join(" ");
 
+const healthyOrWarning = (checks: Check[]) => (checks.some(({ verdict }) => verdict === "WARNING") ? "Warning" : "Healthy");
+
 export function Health({ projects }: { projects: Remote<{ items: Project[] }> }) {
   const report = usePoll<{ ready: boolean; checks: Check[] }>("/health", POLL_MILLIS);
   const nodes = useWatch<Machine>("/k8s/api/v1/nodes");
   const users = useWatch<Resource>("/k8s/api/v1/namespaces/statemesh-users/serviceaccounts?labelSelector=statemesh.net%2Fuser");
   // The last report stays on the page while the zone does not respond, and must not look current.
-  const status = report.problem ? "Unavailable" : report.data && (report.data.ready ? "Healthy" : "Failed");
+  const status = report.problem ? "Unavailable" : report.data && (report.data.ready ? healthyOrWarning(report.data.checks) : "Failed");
   return (
     <Page title="Zone health" about="Only the zone's administrator sees this page." status={<Status value={status} />}>
       <Card title="Checks">

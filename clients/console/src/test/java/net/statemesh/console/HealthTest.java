@@ -51,7 +51,7 @@ class HealthTest {
         console.signedIn(console.name("user")).get("/api/health").expect(403);
         String name = console.name("user");
         try (ApiClient api = console.zone().as(name, console.addUser(name))) {
-            assertThatThrownBy(new ZoneObserver(api)::report).hasMessageContaining("may not list");
+            assertThatThrownBy(new ZoneObserver(api)::report).hasMessageContaining("Only the zone's administrator");
         }
     }
 

@@ -14,6 +14,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.machine.Json;
 
 /** Checks a zone through its API, with the administrator's permissions. */
@@ -27,6 +28,14 @@ public record ZoneObserver(ApiClient api) {
         try {
             return reportFor("");
         } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) {
+                throw new StateMeshException(
+                        e.code(),
+                        "Only the zone's administrator can check its health.",
+                        List.of(e.sentence()),
+                        List.of("check your own applications: statemesh apps list"),
+                        e);
+            }
             if (e.code().kind() != ErrorKind.PLATFORM) {
                 throw e;
             }

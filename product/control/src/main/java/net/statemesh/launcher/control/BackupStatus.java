@@ -103,7 +103,7 @@ public record BackupStatus(Map<String, String> data) {
             throw new StateMeshException(
                     ClusterErrors.BAD_OPTION,
                     "--schedule is '" + schedule + "': " + e.getMessage() + ".",
-                    "use a cron schedule such as '0 2 * * *' or @daily");
+                    "use a cron schedule in UTC, such as '0 2 * * *' or @daily");
         }
     }
 

@@ -4,6 +4,7 @@ package net.statemesh.launcher.command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
@@ -34,6 +35,8 @@ final class SecretLine {
                 throw refused(option, "is empty or too long");
             }
             return lines.getFirst();
+        } catch (NoSuchFileException _) {
+            throw refused(option, "does not exist");
         } catch (IOException e) {
             throw refused(option, "cannot be read (" + e.getClass().getSimpleName() + ")");
         }
