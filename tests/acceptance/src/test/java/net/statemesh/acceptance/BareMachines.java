@@ -66,6 +66,16 @@ final class BareMachines implements AutoCloseable {
         lan = start("lan");
     }
 
+    /** Returns the folder that all machines have at {@code /srv}. */
+    Path files() {
+        return work.resolve("files");
+    }
+
+    /** Trains the AOT caches of a package once, for all machines that install it later. No machine may run yet. */
+    void trainFor(Path file) {
+        shell.run(command("train_for", file)).succeeded();
+    }
+
     /** Boots a machine in namespaces. A disk that has not been used before has only the package. */
     void powerOn(int number, String hostName, String disk) throws IOException {
         running.put(number, start("container", number, hostName, disk));

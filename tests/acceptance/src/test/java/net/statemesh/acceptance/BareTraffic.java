@@ -19,10 +19,9 @@ final class BareTraffic {
     private final Path files;
     private int verifiedRequests;
 
-    /** @param files the folder that the machines have at {@code /srv} */
-    BareTraffic(BareMachines machines, Path files) {
+    BareTraffic(BareMachines machines) {
         this.machines = machines;
-        this.files = files;
+        this.files = machines.files();
     }
 
     void start(List<Integer> controlMachines) throws IOException {

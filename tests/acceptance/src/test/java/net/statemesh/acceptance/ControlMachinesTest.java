@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance;
 
+import static net.statemesh.acceptance.BareBucket.KEYS;
 import static net.statemesh.acceptance.BareZone.CREATE;
 import static net.statemesh.acceptance.BareZone.NODE_JOIN;
 import static net.statemesh.acceptance.BareZone.request;
@@ -21,9 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ControlMachinesTest {
     private static final String JOIN =
             "statemesh zone join /srv/join.age" + BareMachines.BINARIES + " --address 192.0.2.";
-    private static final int STORE = 7;
-    private static final String KEYS =
-            "export AWS_ACCESS_KEY_ID=backups AWS_SECRET_ACCESS_KEY=secret AWS_ENDPOINT_URL=http://192.0.2.7:8333; ";
     private static final String SCHEDULE = "statemesh zone backup s3://backups/z --schedule @yearly --keep 1";
     private static final String RESTORE = KEYS + "statemesh zone restore s3://backups/z" + BareMachines.BINARIES;
     private static final String REVISION = "kubectl create configmap marker -o jsonpath={.metadata.resourceVersion}";
@@ -40,9 +38,6 @@ class ControlMachinesTest {
     void connect(@TempDir Path work) throws IOException {
         machines = new BareMachines(work);
         zone = new BareZone(machines);
-        new Shell()
-                .run("sh", "-ec", "cp \"$(command -v weed)\" \"$0\"", work + "/files/weed")
-                .succeeded();
     }
 
     @AfterEach
@@ -70,7 +65,7 @@ class ControlMachinesTest {
         createThreeControlMachinesAndTwoNodes();
         zone.deploy(1, "statemesh", "notes", " --volume data:/data:512Mi");
         deploysContinueWithoutTheFirstMachine();
-        startBucket();
+        BareBucket.start(machines);
         // The first machine is lost but still listed, so the second one must step in.
         scheduleBackups(3);
         assertThat(addressesOfBackups(3)).containsExactly("192.0.2.2");
@@ -170,7 +165,7 @@ class ControlMachinesTest {
 
     private void restoreBringsBackTheLedgerAndTheRevocation() throws IOException {
         machines.eventually(1, "statemesh bill credit 5 --reason Trial --id trial");
-        startBucket();
+        BareBucket.start(machines);
         machines.refuses(1, KEYS + "AWS_SECRET_ACCESS_KEY=wrong " + SCHEDULE, "AWS_SECRET_ACCESS_KEY");
         machines.refuses(1, "statemesh zone backup --status", "no backup schedule");
         scheduleBackups(1);
@@ -187,18 +182,6 @@ class ControlMachinesTest {
                         .findPath("creditMicros")
                         .asLong())
                 .isEqualTo(5_000_000);
-    }
-
-    private void startBucket() throws IOException {
-        machines.powerOn(STORE, "store", "store");
-        machines.run(
-                STORE,
-                KEYS
-                        + "mkdir /var/weed; /srv/weed server -dir=/var/weed -ip=127.0.0.1 -master.port.grpc=19334 -master.peers=none"
-                        + " -master.telemetry=false -master.volumeSizeLimitMB=256 -volume.max=100 -s3 -s3.ip.bind=192.0.2.7 -s3.port.iceberg=0 >/run/weed.log 2>&1 &");
-        machines.eventually(
-                STORE,
-                "curl -fsS -m 30 -X PUT --aws-sigv4 aws:amz:us-east-1:s3 --user backups:secret -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' http://192.0.2.7:8333/backups");
     }
 
     private void scheduleBackups(int control) {

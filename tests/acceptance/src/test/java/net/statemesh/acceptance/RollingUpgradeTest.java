@@ -45,7 +45,7 @@ class RollingUpgradeTest {
     @Timeout(2400)
     void createZoneOfTheLastRelease() throws IOException {
         Path files = Files.createDirectories(work.resolve("files"));
-        BareMachines.buildPackage(Shell.statemesh(), CURRENT, files);
+        Path current = BareMachines.buildPackage(Shell.statemesh(), CURRENT, files);
         publish(BareMachines.buildPackage(Shell.statemesh(), NEXT, work), files.resolve("repository"));
         new Shell()
                 .run("cp", "-RL", folder("statemesh.binaries"), files + "/newest")
@@ -54,6 +54,7 @@ class RollingUpgradeTest {
                 work,
                 BareMachines.buildPackage(Shell.release().toString(), "0.0.1", work),
                 folder("statemesh.binaries.oldest"));
+        machines.trainFor(current);
         machines.powerOn(1, "control-1", "control-1");
         machines.run(1, BareZone.CREATE_WITH_DEFAULTS + "; statemesh zone backup /srv/join.age --no-images");
         machines.powerOn(2, "control-2", "control-2");
@@ -63,7 +64,7 @@ class RollingUpgradeTest {
         }
         NODES.parallelStream().forEach(node -> machines.run(node, BareZone.NODE_JOIN));
         machines.eventually(1, "statemesh bill credit 50 --reason Trial --id trial");
-        traffic = new BareTraffic(machines, files);
+        traffic = new BareTraffic(machines);
         traffic.start(CONTROL_MACHINES);
         traffic.verify();
     }
@@ -142,6 +143,7 @@ class RollingUpgradeTest {
         traffic.trustTheZone();
         machines.run(1, "statemesh zone rotate finish --yes");
         traffic.trustTheZone();
+        awaitRedundancy();
         machines.run(1, "statemesh zone rotate storage --yes");
 
         assertThat(responsesToOldCredentials()).containsExactly("401", "401", "000", "401", "401", "000");
@@ -154,6 +156,11 @@ class RollingUpgradeTest {
         }
         assertThat(machines.run(2, "kubectl get secret kept -o jsonpath={.data.key} | base64 -d"))
                 .isEqualTo("value");
+        assertThat(
+                        machines.run(
+                                2,
+                                "kubectl -n statemesh-system get secret public-ca.z.example.test -o 'jsonpath={.data.tls\\.crt}' | base64 -d"))
+                .isEqualTo(machines.run(2, "cat " + ZONE + "/ca.crt"));
         new BareZone(machines).deploy(2, "statemesh", "rotated", "");
     }
 
