@@ -64,6 +64,8 @@ class RollingUpgradeTest {
         }
         NODES.parallelStream().forEach(node -> machines.run(node, BareZone.NODE_JOIN));
         machines.eventually(1, "statemesh bill credit 50 --reason Trial --id trial");
+        // The last release does not spread replicas that it has placed on one node.
+        machines.eventually(1, "kubectl wait --for=condition=Elected --timeout=0 nodes --all");
         traffic = new BareTraffic(machines);
         traffic.start(CONTROL_MACHINES);
         traffic.verify();

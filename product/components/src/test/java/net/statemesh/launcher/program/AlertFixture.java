@@ -62,7 +62,9 @@ final class AlertFixture implements AutoCloseable {
                                 alert.at("/labels/subject").asText())
                         .strip());
             }
-            return Response.empty(path.startsWith("/broken") ? 500 : 200);
+            return path.startsWith("/broken")
+                    ? Response.text(500, "text/plain", "Cannot POST " + path)
+                    : Response.empty(200);
         }));
     }
 

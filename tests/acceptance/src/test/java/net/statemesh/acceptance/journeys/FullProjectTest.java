@@ -93,25 +93,13 @@ class FullProjectTest {
         }
 
         private void fillFinishedPod() {
-            owner().kubectl(
-                            "run",
-                            "leftover",
-                            "--restart=Never",
-                            "--image=" + imageOf("scratch"),
-                            "--command",
-                            "--",
-                            "busybox",
-                            "dd",
-                            "if=/dev/zero",
-                            "of=/tmp/fill",
-                            "bs=1M",
-                            "count=48")
+            String[] fill = {"busybox", "dd", "if=/dev/zero", "of=/tmp/fill", "bs=1M", "count=48"};
+            owner().kubectl(words(List.of("create", "job", "leftover", "--image=" + imageOf("scratch"), "--"), fill))
                     .succeeded();
+            eventually(() -> assertThat(owner().kubectl("get", "events").succeeded())
+                    .containsPattern("pod/leftover-.*quota ephemeralStorage of 32Mi"));
             eventually(
-                    () -> assertThat(owner().kubectl("get", "events", "--field-selector=involvedObject.name=leftover")
-                                    .succeeded())
-                            .contains("quota ephemeralStorage of 32Mi"));
-            eventually(() -> assertRefused(owner().kubectl("get", "pod", "leftover"), "NotFound"));
+                    () -> assertThat(owner().kubectl("get", "pods").succeeded()).doesNotContain("leftover"));
         }
 
         /** Buckets, and the file systems in them, are on a volume of the project. */

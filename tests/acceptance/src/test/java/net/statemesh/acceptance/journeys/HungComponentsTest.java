@@ -71,35 +71,42 @@ class HungComponentsTest {
                 if (!record.has("sharedProcess")
                         && record.path("pid").asLong() > 0
                         && (machine + "/" + name).matches(wanted)) {
-                    tests.add(DynamicTest.dynamicTest(machine + "/" + name, () -> suspend(machine, name)));
+                    tests.add(DynamicTest.dynamicTest(
+                            machine + "/" + name,
+                            () -> Journeys.timed(machine + "/" + name + " is reported", () -> suspend(machine, name))));
                 }
             });
         }
         assertThat(tests).isNotEmpty();
+        tests.add(DynamicTest.dynamicTest("all alerts are resolved", this::awaitHealthy));
         return tests;
     }
 
     private void suspend(String machine, String process) throws IOException {
-        awaitHealthy();
+        within(RECOVERED_WITHIN).untilAsserted(() -> setup.admin().ok("status"));
         long pid = setup.pidOf(machine, process);
         List<String> components = setup.records(machine).values().stream()
                 .filter(record -> record.path("pid").asLong() == pid)
                 .map(record -> record.path("name").asText())
                 .toList();
         List<String> subjects = machine.equals(Setup.CONTROL_MACHINE) ? components : List.of(machine);
+        within(RECOVERED_WITHIN).untilAsserted(() -> assertThat(alerted()).doesNotContainAnyElementsOf(subjects));
         setup.admin().run("kill", "-STOP", Long.toString(pid)).succeeded();
         try {
             within(NAMED_WITHIN)
                     .untilAsserted(
                             () -> assertThat(failing(Setup.CONTROL_MACHINE)).containsAnyElementsOf(subjects));
             assertThat(failing(machine)).containsAnyElementsOf(components);
-            within(ALERTED_WITHIN)
-                    .untilAsserted(() -> assertThat(webhook.firing())
-                            .map(labels -> labels.get("subject"))
-                            .containsAnyElementsOf(subjects));
+            within(ALERTED_WITHIN).untilAsserted(() -> assertThat(alerted()).containsAnyElementsOf(subjects));
         } finally {
             setup.admin().run("kill", "-CONT", Long.toString(pid));
         }
+    }
+
+    private List<String> alerted() {
+        return webhook.firing().stream()
+                .map(labels -> labels.getOrDefault("subject", ""))
+                .toList();
     }
 
     private List<String> failing(String machine) {
