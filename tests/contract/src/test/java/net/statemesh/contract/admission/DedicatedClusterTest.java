@@ -85,7 +85,12 @@ class DedicatedClusterTest extends CommonPolicies {
         try (KubernetesClient master = zone.engine.fabric8("statemesh:master", SystemNames.MASTERS_GROUP);
                 NodeReader nodes = new NodeReader(SSLContext.getDefault(), URI::create);
                 MeasuredQuotas _ = new MeasuredQuotas(
-                        master, "master", () -> true, Optional::empty, nodes, _ -> Map.of("hoard", bytes))) {
+                        master,
+                        "master",
+                        () -> true,
+                        Optional::empty,
+                        new MeasuredQuotas.NodeDisks(nodes, nodes),
+                        _ -> Map.of("hoard", bytes))) {
             await().untilAsserted(assertion);
         }
     }
