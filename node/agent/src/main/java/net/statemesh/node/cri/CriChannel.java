@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.cri;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -43,6 +47,13 @@ public final class CriChannel implements AutoCloseable {
 
     public ManagedChannel channel() {
         return channel;
+    }
+
+    /** Returns a channel for containerd's own services, which need the namespace of CRI's objects. */
+    Channel inCriNamespace() {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("containerd-namespace", Metadata.ASCII_STRING_MARSHALLER), "k8s.io");
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /** Skips the current reconnection backoff. */

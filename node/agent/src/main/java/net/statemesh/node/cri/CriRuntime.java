@@ -359,7 +359,7 @@ public final class CriRuntime implements ContainerRuntime {
                 .getItemsList();
     }
 
-    private List<Container> containers(ContainerFilter filter) {
+    List<Container> containers(ContainerFilter filter) {
         ListContainersRequest request =
                 ListContainersRequest.newBuilder().setFilter(filter).build();
         return call("list containers", runtime, LIGHT, s -> s.listContainers(request))

@@ -6,14 +6,11 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +27,7 @@ final class TaskSignals {
     private final Channel channel;
 
     TaskSignals(CriChannel cri) {
-        Metadata headers = new Metadata();
-        headers.put(Metadata.Key.of("containerd-namespace", Metadata.ASCII_STRING_MARSHALLER), "k8s.io");
-        channel = ClientInterceptors.intercept(cri.channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
+        channel = cri.inCriNamespace();
     }
 
     /**

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * pods do not start.
  */
 public final class NetworkService implements AutoCloseable {
-    /** Serves {@code /readyz}, {@code /metrics}, {@code /traffic} and {@code /exited} at the node's mesh address. */
+    /** Serves {@code /readyz}, {@code /metrics}, {@code /traffic} and {@code /disk} at the node's mesh address. */
     public static final int STATUS_PORT = 10_275;
 
     /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
@@ -81,7 +81,7 @@ public final class NetworkService implements AutoCloseable {
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
     private volatile @Nullable NodeApi currentApi;
-    private volatile Map<String, Long> exitedBytes = Map.of();
+    private volatile Object diskUse = Map.of();
 
     private NetworkService(NetworkConfig config, Parts parts) {
         this.config = config;
@@ -157,10 +157,10 @@ public final class NetworkService implements AutoCloseable {
         return new NodeUsage(pods::all, datapath::traffic, () -> Optional.ofNullable(currentApi));
     }
 
-    /** Repeats a measurement of this node's exited containers, in bytes by pod UID, and serves it at {@code /exited}. */
-    public void reportExited(Function<Collection<Pod>, Map<String, Long>> measurement) {
-        parts.keep(Daemon.start("exited-containers", Set.of(StateMeshException.class), () -> {
-            exitedBytes = measurement.apply(pods.all());
+    /** Repeats a measurement of the pods' disk space, and serves it as JSON at {@code /disk}. */
+    public void reportDiskUse(Function<Collection<Pod>, Object> measurement) {
+        parts.keep(Daemon.start("disk-use", Set.of(StateMeshException.class), () -> {
+            diskUse = measurement.apply(pods.all());
             return DISK_INTERVAL;
         }));
     }
@@ -234,8 +234,8 @@ public final class NetworkService implements AutoCloseable {
                         this::readiness,
                         "/traffic",
                         () -> json(datapath.traffic()),
-                        "/exited",
-                        () -> json(exitedBytes))));
+                        "/disk",
+                        () -> json(diskUse))));
     }
 
     private Page readiness() {

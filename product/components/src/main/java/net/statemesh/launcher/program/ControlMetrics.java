@@ -93,14 +93,14 @@ final class ControlMetrics {
                 () -> tls(folder, EtcdServer.AUTHORITY, EtcdServer.CLIENT_IDENTITY)));
         NodeReader summaries =
                 parts.keep(new NodeReader(kubelets, node -> URI.create("https://" + node + ":10250/stats/summary")));
-        NodeReader exited = parts.keep(new NodeReader(
-                kubelets, node -> URI.create("http://" + node + ":" + NetworkService.STATUS_PORT + "/exited")));
+        NodeReader details = parts.keep(new NodeReader(
+                kubelets, node -> URI.create("http://" + node + ":" + NetworkService.STATUS_PORT + "/disk")));
         parts.keep(new MeasuredQuotas(
                 client,
                 MasterAssembly.USER,
                 master::leads,
                 master::cachedPods,
-                new MeasuredQuotas.NodeDisks(summaries, exited),
+                new MeasuredQuotas.NodeDisks(summaries, details),
                 etcd::measure));
     }
 

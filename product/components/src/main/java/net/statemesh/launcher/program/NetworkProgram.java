@@ -17,9 +17,9 @@ import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.metering.node.NodeMeter;
+import net.statemesh.node.disk.DiskUse;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
-import net.statemesh.node.usage.ExitedContainers;
 
 /** The pod network of a machine that runs an upstream kubelet. */
 public final class NetworkProgram implements Program {
@@ -82,7 +82,7 @@ public final class NetworkProgram implements Program {
 
     private static NetworkService start(NetworkConfig config, RoleOptions options) throws IOException {
         NetworkService service = NetworkService.start(config, () -> KubeconfigAccess.of(options));
-        service.reportExited(pods -> ExitedContainers.measure(pods, ContainerdPaths.SOCKET));
+        service.reportDiskUse(pods -> DiskUse.measure(pods, ContainerdPaths.SOCKET, NodePaths.MACHINE.kubelet()));
         return service;
     }
 

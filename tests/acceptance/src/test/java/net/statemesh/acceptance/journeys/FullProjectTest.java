@@ -44,7 +44,9 @@ class FullProjectTest {
             try (SteadyRequests requests = steadyRequests(url)) {
                 fillVolumes();
                 fillContainer();
+                fillDeletedFile();
                 fillFinishedPod();
+                fillPulledImage();
                 fillBucket();
                 fillRegistry();
                 fillApiObjects();
@@ -92,12 +94,35 @@ class FullProjectTest {
             verify();
         }
 
-        private void fillFinishedPod() {
-            String[] fill = {"busybox", "dd", "if=/dev/zero", "of=/tmp/fill", "bs=1M", "count=48"};
-            owner().kubectl(words(List.of("create", "job", "leftover", "--image=" + imageOf("scratch"), "--"), fill))
+        private void fillDeletedFile() {
+            runJob(
+                    "hidden",
+                    "exec 3>/tmp/fill; busybox rm /tmp/fill; busybox dd if=/dev/zero bs=1M count=48 >&3; busybox sleep 600");
+            awaitEvent("pod/hidden-.*quota ephemeralStorage of 32Mi");
+            owner().kubectl("delete", "job", "hidden").succeeded();
+        }
+
+        /** Zeros take up almost no space in the registry. */
+        private void fillPulledImage() throws IOException {
+            Files.write(write("bomb/zeros", ""), new byte[32 << 20]);
+            deployPage("bomb", "bomb", "--no-wait");
+            awaitEvent("pod/bomb-.*quota images of 16Mi");
+            owner().kubectl("delete", "application", "bomb").succeeded();
+        }
+
+        private void runJob(String name, String script) {
+            owner().kubectl("create", "job", name, "--image=" + imageOf("scratch"), "--", "busybox", "sh", "-c", script)
                     .succeeded();
-            eventually(() -> assertThat(owner().kubectl("get", "events").succeeded())
-                    .containsPattern("pod/leftover-.*quota ephemeralStorage of 32Mi"));
+        }
+
+        private void awaitEvent(String pattern) {
+            eventually(() ->
+                    assertThat(owner().kubectl("get", "events").succeeded()).containsPattern(pattern));
+        }
+
+        private void fillFinishedPod() {
+            runJob("leftover", "busybox dd if=/dev/zero of=/tmp/fill bs=1M count=48");
+            awaitEvent("pod/leftover-.*quota ephemeralStorage of 32Mi");
             eventually(
                     () -> assertThat(owner().kubectl("get", "pods").succeeded()).doesNotContain("leftover"));
         }

@@ -22,7 +22,7 @@ final class EphemeralQuota {
     private EphemeralQuota() {}
 
     /** Takes each project's finished pods, and then its largest, until the others fit. The summary is the kubelet's. Sizes are in bytes. */
-    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, JsonNode exited, Map<String, Long> limits) {
+    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, JsonNode unlisted, Map<String, Long> limits) {
         Map<String, Long> reported = new HashMap<>();
         summary.path("pods")
                 .forEach(pod -> reported.put(
@@ -31,7 +31,7 @@ final class EphemeralQuota {
         ToLongFunction<Pod> bytes = pod -> (StatusConditions.isFinished(pod)
                         ? 0
                         : reported.getOrDefault(pod.getMetadata().getUid(), 0L))
-                + Math.clamp(exited.path(pod.getMetadata().getUid()).asLong(), 0, MAX_POD_BYTES);
+                + Math.clamp(unlisted.path(pod.getMetadata().getUid()).asLong(), 0, MAX_POD_BYTES);
         Comparator<Pod> keptFirst =
                 Comparator.<Pod, Boolean>comparing(StatusConditions::isFinished).thenComparingLong(bytes);
         Map<String, Long> sums = new HashMap<>();
@@ -53,5 +53,17 @@ final class EphemeralQuota {
             }
         }
         return evictions;
+    }
+
+    /** Takes the pods whose running total of unpacked images is beyond their project's limit. */
+    static List<Eviction> imageEvictions(List<Pod> pods, JsonNode totals, Map<String, Long> limits) {
+        ToLongFunction<Pod> limit = pod -> limits.getOrDefault(pod.getMetadata().getNamespace(), Long.MAX_VALUE);
+        return pods.stream()
+                .filter(pod -> totals.path(pod.getMetadata().getUid()).asLong() > limit.applyAsLong(pod))
+                .map(pod -> new Eviction(
+                        pod,
+                        "The pod was evicted, because the project's unpacked images on %s exceed its quota images of %s. Use smaller images, or ask the zone administrator for a larger quota."
+                                .formatted(pod.getSpec().getNodeName(), Quantities.ofBytes(limit.applyAsLong(pod)))))
+                .toList();
     }
 }

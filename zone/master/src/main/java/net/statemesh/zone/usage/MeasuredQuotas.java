@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.usage;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import net.statemesh.api.Informers;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
@@ -30,7 +32,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
 
-/** Enforces the quotas on ephemeral storage and API objects, whose use is known only after it has been written. */
+/** Enforces the quotas on ephemeral storage, pulled images and API objects, whose use is known only after it has been written. */
 public final class MeasuredQuotas implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(2);
@@ -46,8 +48,8 @@ public final class MeasuredQuotas implements AutoCloseable {
         Map<String, Long> measure(Map<String, Long> limits) throws IOException, InterruptedException;
     }
 
-    /** Reads the kubelets' full statistics, and the bytes of exited containers by pod UID. */
-    public record NodeDisks(NodeReader summaries, NodeReader exited) {}
+    /** Reads the kubelets' full statistics, and what the nodes measure in addition. */
+    public record NodeDisks(NodeReader summaries, NodeReader details) {}
 
     private final KubernetesClient client;
     private final Parts parts = new Parts();
@@ -110,19 +112,22 @@ public final class MeasuredQuotas implements AutoCloseable {
     }
 
     private void evict(List<Pod> pods, NodeDisks disks, Map<String, Long> limits) {
+        Map<String, Long> imageLimits = limits(DiskQuota.IMAGES);
         Map<String, List<Pod>> byNode = pods.stream()
-                .filter(pod -> limits.containsKey(pod.getMetadata().getNamespace()))
+                .filter(pod -> limits.containsKey(pod.getMetadata().getNamespace())
+                        || imageLimits.containsKey(pod.getMetadata().getNamespace()))
                 .filter(pod -> pod.getStatus().getHostIP() != null)
                 .collect(Collectors.groupingBy(pod -> pod.getStatus().getHostIP()));
         byNode.entrySet().stream()
-                .gather(Gatherers.mapConcurrent(
-                        MAX_CONCURRENT_READS,
-                        node -> EphemeralQuota.evictions(
-                                node.getValue(),
-                                disks.summaries().read(node.getKey()).join(),
-                                disks.exited().read(node.getKey()).join(),
-                                limits)))
-                .flatMap(List::stream)
+                .gather(Gatherers.mapConcurrent(MAX_CONCURRENT_READS, node -> {
+                    JsonNode summary = disks.summaries().read(node.getKey()).join();
+                    JsonNode details = disks.details().read(node.getKey()).join();
+                    return Stream.concat(
+                            EphemeralQuota.evictions(node.getValue(), summary, details.path("files"), limits).stream(),
+                            EphemeralQuota.imageEvictions(node.getValue(), details.path("images"), imageLimits)
+                                    .stream());
+                }))
+                .flatMap(evictions -> evictions)
                 .forEach(this::evict);
     }
 

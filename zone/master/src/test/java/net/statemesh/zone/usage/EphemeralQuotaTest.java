@@ -49,6 +49,16 @@ class EphemeralQuotaTest {
                 .containsExactly("web");
     }
 
+    @Test
+    void onlyPodsBeyondTheirOwnImageQuotaAreEvicted() {
+        List<Pod> pods = List.of(pod("shop", "fits", 0), pod("shop", "large", 0), pod("old", "unlimited", 0));
+        ObjectNode totals = Json.object().put("fits", 100).put("large", 101).put("unlimited", 999);
+
+        assertThat(EphemeralQuota.imageEvictions(pods, totals, Map.of("shop", 100L)))
+                .extracting(EphemeralQuota.Eviction::pod)
+                .containsExactly(pods.get(1));
+    }
+
     private Pod finished(String uid, long bytes) {
         exited.put(uid, bytes);
         return pod("shop", uid, 0)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.node.usage;
+package net.statemesh.node.disk;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -16,28 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.StatusConditions;
-import net.statemesh.node.cri.CriChannel;
-import net.statemesh.node.cri.CriRuntime;
 
-/** Measures what exited containers keep on the disk until their pod is deleted. A kubelet leaves that out of its statistics. */
-public final class ExitedContainers {
-    private static final Path LOGS = Path.of("/var/log/pods");
-
+/** Measures what exited containers keep on the disk until their pod is deleted. */
+final class ExitedContainers {
     private ExitedContainers() {}
 
     /** Returns the bytes by pod UID. */
-    public static Map<String, Long> measure(Collection<Pod> pods, Path containerdSocket) {
-        List<Pod> affected =
-                pods.stream().filter(pod -> exited(pod).findAny().isPresent()).toList();
-        if (affected.isEmpty()) {
-            return Map.of();
-        }
-        try (CriChannel channel = CriChannel.open(containerdSocket)) {
-            return measure(affected, new CriRuntime(channel).writableBytes(), LOGS);
-        }
-    }
-
-    static Map<String, Long> measure(List<Pod> pods, Map<String, Long> writableBytes, Path logs) {
+    static Map<String, Long> measure(Collection<Pod> pods, Map<String, Long> writableBytes, Path logs) {
         return pods.stream()
                 .collect(Collectors.toMap(
                         pod -> pod.getMetadata().getUid(),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.node.usage;
+package net.statemesh.node.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,11 +36,5 @@ class ExitedContainersTest {
                 """.formatted(phase, state), Pod.class);
 
         assertThat(ExitedContainers.measure(List.of(pod), WRITABLE, logs)).isEqualTo(Map.of("1", expected));
-    }
-
-    @Test
-    void nodeWithoutExitedContainersDoesNotCallTheRuntime() {
-        assertThat(ExitedContainers.measure(List.of(new Pod()), logs.resolve("missing.sock")))
-                .isEmpty();
     }
 }
