@@ -32,6 +32,7 @@ import net.statemesh.launcher.command.MeshCommands;
 import net.statemesh.launcher.command.NodeAlertsCommands;
 import net.statemesh.launcher.command.NodeJoinCommand;
 import net.statemesh.launcher.command.NodeLeaveCommand;
+import net.statemesh.launcher.command.NodeOperatorCommands;
 import net.statemesh.launcher.command.NodePreflightCommand;
 import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
@@ -219,6 +220,7 @@ public final class Main {
                                 "upgrade",
                                 "Upgrade this node or edge machine to the zone's versions.",
                                 NodeUpgradeCommand::new),
+                        NodeOperatorCommands.set(),
                         NodeAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),

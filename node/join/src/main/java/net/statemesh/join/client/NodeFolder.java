@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
@@ -59,6 +60,10 @@ public record NodeFolder(Path path) {
 
     public Path servingCertificate() {
         return path.resolve("serving.crt");
+    }
+
+    public Path settings() {
+        return path.resolve(OperatorSettings.FILE);
     }
 
     public Path kubeconfig() {

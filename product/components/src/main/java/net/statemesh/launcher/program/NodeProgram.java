@@ -109,6 +109,10 @@ final class NodeProgram implements Program {
                         "renewal",
                         Set.of(StateMeshException.class, IOException.class),
                         () -> wakeup.await(renew(folder, nodeKey, balancer)));
+                Daemon _ = Daemon.start(
+                        "operator-settings",
+                        Set.of(StateMeshException.class, IOException.class),
+                        new SettingsPublisher(NodePaths.MACHINE, state.grant().name())::take);
                 Daemon _ = Daemon.start("registry-mirrors", Set.of(IOException.class), () -> {
                     new RegistryMirrors(folder).preferReachable(state(folder).zone(), RegistryTokens.PORT);
                     return PROBE_INTERVAL;

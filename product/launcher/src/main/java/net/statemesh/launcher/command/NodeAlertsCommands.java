@@ -33,7 +33,7 @@ public final class NodeAlertsCommands {
                 CommandEntry.leaf("remove", "Remove the webhook for alerts about this node.", Remove::new));
     }
 
-    private static NodeFolder.State enrollment(Session session, CommandSpec command) throws IOException {
+    static NodeFolder.State enrollment(Session session, CommandSpec command) throws IOException {
         RootOnly.require(session, command, "only root can read the node's key.");
         return NodePaths.MACHINE
                 .node()

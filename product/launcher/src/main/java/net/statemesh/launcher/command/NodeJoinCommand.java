@@ -3,14 +3,12 @@ package net.statemesh.launcher.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
-import net.statemesh.datapath.kernel.Perimeter;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.invitation.InvitationFile;
@@ -19,10 +17,7 @@ import net.statemesh.launcher.invitation.ZoneInvitation;
 import net.statemesh.launcher.join.EdgeJoin;
 import net.statemesh.launcher.join.EnrolledJoin;
 import net.statemesh.launcher.join.Join;
-import net.statemesh.launcher.join.NodeSettings;
 import net.statemesh.launcher.join.Places;
-import net.statemesh.launcher.role.NetworkOptions;
-import net.statemesh.launcher.role.RoleOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,30 +81,8 @@ public final class NodeJoinCommand implements Callable<Integer> {
             description = "Existing cgroup under which the pods run (default: the root cgroup).")
     private String cgroupRoot = "";
 
-    @Option(
-            names = "--allow-egress",
-            paramLabel = "CIDR,...",
-            description = "Private networks that pods may reach (default: the previous value, or none).")
-    private @Nullable String allowEgress;
-
-    @Option(
-            names = "--deny-egress",
-            paramLabel = "CIDR,...",
-            description = "Public networks that pods may not reach (default: the previous value, or none).")
-    private @Nullable String denyEgress;
-
-    @Option(
-            names = "--allow-smtp",
-            negatable = true,
-            description = "Let pods connect to port 25 (default: the previous value, or off).")
-    private @Nullable Boolean allowSmtp;
-
-    @Option(
-            names = "--connection-rate",
-            paramLabel = "N",
-            description = "New Internet connections per second and pod (default: the previous value, or "
-                    + Perimeter.DEFAULT_CONNECTIONS_PER_SECOND + ").")
-    private @Nullable String connectionRate;
+    @Mixin
+    private final OperatorOptions settings = new OperatorOptions();
 
     @Mixin
     private final ResourceOptions resources = new ResourceOptions();
@@ -151,16 +124,8 @@ public final class NodeJoinCommand implements Callable<Integer> {
 
     private Optional<Join.Joined> join(Invitation invitation) throws IOException, InterruptedException {
         InapplicableOptions.reject(
-                command,
-                "an invitation to an existing cluster",
-                "--binaries",
-                "--cgroup-root",
-                "--allow-egress",
-                "--deny-egress",
-                "--allow-smtp",
-                "--connection-rate",
-                "--cpu",
-                "--memory");
+                command, "an invitation to an existing cluster", "--binaries", "--cgroup-root", "--cpu", "--memory");
+        OperatorOptions.reject(command, "an invitation to an existing cluster");
         return new Join(invitation, new Join.Wishes(name, address, operatorKey), timeout.steps(session)).run(dryRun);
     }
 
@@ -172,40 +137,17 @@ public final class NodeJoinCommand implements Callable<Integer> {
         }
         if (invitation.edge()) {
             InapplicableOptions.reject(
-                    command,
-                    "an edge machine",
-                    "--operator-key",
-                    "--binaries",
-                    "--cgroup-root",
-                    "--allow-egress",
-                    "--deny-egress",
-                    "--allow-smtp",
-                    "--connection-rate",
-                    "--cpu",
-                    "--memory");
+                    command, "an edge machine", "--operator-key", "--binaries", "--cgroup-root", "--cpu", "--memory");
+            OperatorOptions.reject(command, "an edge machine");
             return new EdgeJoin(invitation, !noInstall, timeout.steps(session)).run(dryRun);
         }
         EnrolledJoin.Options options = new EnrolledJoin.Options(
                 Optional.ofNullable(operatorKey),
                 !noInstall,
                 resources.limit(Allocatable.LARGEST),
-                new NodeSettings(
+                settings.given(
                         cgroupRoot,
-                        binaries == null ? "" : binaries.toAbsolutePath().toString(),
-                        egressOptions()));
+                        binaries == null ? "" : binaries.toAbsolutePath().toString()));
         return new EnrolledJoin(invitation, options, timeout.steps(session)).run(dryRun);
-    }
-
-    /** The options that were given. An empty value removes a stored one. */
-    private Map<String, String> egressOptions() {
-        Map<String, String> given = new HashMap<>();
-        Optional.ofNullable(allowEgress).ifPresent(value -> given.put("--allow-egress", value));
-        Optional.ofNullable(denyEgress).ifPresent(value -> given.put("--deny-egress", value));
-        Optional.ofNullable(allowSmtp).ifPresent(value -> given.put("--allow-smtp", value.toString()));
-        Optional.ofNullable(connectionRate).ifPresent(value -> given.put("--connection-rate", value));
-        Map<String, String> toValidate = new HashMap<>(given);
-        toValidate.values().removeIf(String::isEmpty);
-        NetworkOptions.egress(new RoleOptions(toValidate));
-        return given;
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.join.EnrollmentErrors;
 
 /**
@@ -15,27 +16,43 @@ import net.statemesh.join.EnrollmentErrors;
  * @param cgroupRoot the parent of the pods' cgroups; empty for the default
  * @param binaries the folder with the upstream executables; empty to download them
  * @param network options of the network service, by their names
+ * @param operator the values of {@link OperatorSettings}
  */
-public record NodeSettings(String cgroupRoot, String binaries, Map<String, String> network) {
-    private static final Path FILE = Places.NODE.resolve("settings.json");
+public record NodeSettings(
+        String cgroupRoot, String binaries, Map<String, String> network, Map<String, String> operator) {
+    private static final Path FILE = Places.NODE.resolve(OperatorSettings.FILE);
+
+    /** The fields that every release has stored. */
+    record Required(String cgroupRoot, String binaries, Map<String, String> network) {}
+
+    public NodeSettings(String cgroupRoot, String binaries, Map<String, String> network) {
+        this(cgroupRoot, binaries, network, Map.of());
+    }
 
     public NodeSettings {
         if (!cgroupRoot.matches("(/\\w[-\\w.]*)*")) {
             throw EnrollmentErrors.invalid("--cgroup-root", cgroupRoot, "the absolute name of a cgroup, such as /pods");
         }
         network = Collections.unmodifiableMap(new TreeMap<>(network));
+        OperatorSettings _ = new OperatorSettings(operator);
+        operator = Collections.unmodifiableMap(new TreeMap<>(operator));
     }
 
     /** Returns the stored choices, overridden by these. */
     NodeSettings overStored() throws IOException {
-        NodeSettings before = NodeRecords.read(FILE, NodeSettings.class).orElse(this);
+        return over(FILE);
+    }
+
+    NodeSettings over(Path file) throws IOException {
+        Required before = NodeRecords.read(file, Required.class).orElse(new Required(cgroupRoot, binaries, network));
         Map<String, String> options = new TreeMap<>(before.network);
         options.putAll(network);
         options.values().removeIf(String::isEmpty);
         return new NodeSettings(
                 cgroupRoot.isEmpty() ? before.cgroupRoot : cgroupRoot,
                 binaries.isEmpty() && Files.isDirectory(Path.of(before.binaries)) ? before.binaries : binaries,
-                options);
+                options,
+                OperatorSettings.read(file).with(operator).values());
     }
 
     void store() {

@@ -67,6 +67,9 @@ final class NodeSetup {
         services.start(Programs.configure(node, false));
         services.awaitMesh(steps);
         steps.done("mesh", "connected as " + state.grant().address());
+        if (!settings.operator().isEmpty()) {
+            NodeControl.publish(state.grant().name(), steps);
+        }
         services.start(
                 Stream.concat(Programs.configure(node, true).stream(), Stream.of(kubelet(kubelet, settings, machine)))
                         .toList());

@@ -88,6 +88,8 @@ public final class SchedulingController implements AutoCloseable {
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podGone));
         cache.projects().addEventHandler(ChangeHandler.of(this::projectChanged, this::projectChanged));
         cache.applications().getIndexer().list().forEach(this::applicationChanged);
+        cache.onOperatorSettings(name -> locked(() ->
+                Optional.ofNullable(cache.nodes().getIndexer().getByKey(name)).ifPresent(this::nodeChanged)));
         seats.listen(this::putAllNodes);
         putAllNodes();
         cache.pods().getIndexer().list().forEach(this::podChanged);
@@ -199,7 +201,8 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     private void nodeChanged(Node node) {
-        locked(() -> core.putNode(node, seats.of(node), allowUnisolated, nowMillis()));
+        locked(() -> core.putNode(
+                node, seats.of(node), allowUnisolated, cache.operatorSettings(Metadata.name(node)), nowMillis()));
     }
 
     private void nodeGone(Node node) {

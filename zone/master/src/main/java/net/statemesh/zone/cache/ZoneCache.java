@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ConsistentIndex;
@@ -32,6 +33,7 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.files.FileSystem;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.vm.VirtualMachine;
@@ -183,6 +185,21 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Lease> leases() {
         return leases;
+    }
+
+    public OperatorSettings operatorSettings(String node) {
+        return OperatorSettings.of(leases.getIndexer().getByKey(ZoneManifests.NODE_LEASE_NAMESPACE + "/" + node));
+    }
+
+    /** Passes the name of each node whose {@link #operatorSettings} change. */
+    public void onOperatorSettings(Consumer<String> changed) {
+        leases.addEventHandler(ChangeHandler.comparing(
+                (before, lease) -> {
+                    if (!OperatorSettings.textOf(before).equals(OperatorSettings.textOf(lease))) {
+                        changed.accept(Metadata.name(lease));
+                    }
+                },
+                gone -> changed.accept(Metadata.name(gone))));
     }
 
     public SharedIndexInformer<Namespace> namespaces() {

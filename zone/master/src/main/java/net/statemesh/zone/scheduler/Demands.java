@@ -5,6 +5,9 @@ import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.project.Profile;
 
 /**
@@ -22,8 +25,21 @@ record Demands(
         List<NodeSelectorTerm> terms,
         List<Toleration> tolerations,
         List<String> unknown,
-        boolean userNamespace) {
-    Demands ofNoProject() {
-        return new Demands("", profile, nodeSelector, terms, tolerations, unknown, userNamespace);
+        boolean userNamespace,
+        PodTraits traits) {
+    /** Drops what no node depends on, so that pods of different projects share a cache entry. */
+    Demands reduced(boolean keepsProject, Set<String> refusedAnywhere) {
+        Set<String> names = refusedAnywhere.isEmpty()
+                ? Set.of()
+                : traits.names().stream().filter(refusedAnywhere::contains).collect(Collectors.toSet());
+        return new Demands(
+                keepsProject ? project : "",
+                profile,
+                nodeSelector,
+                terms,
+                tolerations,
+                unknown,
+                userNamespace,
+                new PodTraits(names, traits.isolation()));
     }
 }

@@ -19,6 +19,7 @@ import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +46,42 @@ public record NodeFacts(
         Seat seat,
         String soleProject,
         double discount,
-        boolean userNamespaces) {
+        boolean userNamespaces,
+        OperatorSettings operator) {
     /** The pressure conditions and their display names. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
+
+    public NodeFacts(
+            String name,
+            Map<String, String> labels,
+            boolean ready,
+            Set<String> pressures,
+            boolean cordoned,
+            String cordonedBy,
+            List<Taint> taints,
+            Resources allocatable,
+            Set<String> images,
+            Seat seat,
+            String soleProject,
+            double discount,
+            boolean userNamespaces) {
+        this(
+                name,
+                labels,
+                ready,
+                pressures,
+                cordoned,
+                cordonedBy,
+                taints,
+                allocatable,
+                images,
+                seat,
+                soleProject,
+                discount,
+                userNamespaces,
+                OperatorSettings.NONE);
+    }
 
     public NodeFacts(
             String name,
@@ -119,6 +152,10 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, Prices cap) {
+        return of(node, seat, allowUnisolated, cap, OperatorSettings.NONE);
+    }
+
+    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, Prices cap, OperatorSettings operator) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -136,7 +173,8 @@ public record NodeFacts(
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
                 Discount.of(Prices.offeredBy(ObjectMetadata.annotations(node)), cap),
-                hasUserNamespaces(status));
+                hasUserNamespaces(status),
+                operator);
     }
 
     /** Returns the node's value for this domain, or null if it lacks the label. */

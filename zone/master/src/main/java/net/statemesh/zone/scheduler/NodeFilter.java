@@ -23,6 +23,7 @@ record NodeFilter(String name, Check check) {
             new NodeFilter("Pressure", NodeFilters::withoutPressure),
             new NodeFilter("Cordon", NodeFilters::notCordoned),
             new NodeFilter("Taints", NodeFilters::tolerated),
+            new NodeFilter("Operator", NodeFilters::acceptedByOperator),
             new NodeFilter("Requirements", RequirementFilters::selector),
             new NodeFilter("NodeAffinity", RequirementFilters::affinity),
             new NodeFilter("KnownRules", RequirementFilters::known),

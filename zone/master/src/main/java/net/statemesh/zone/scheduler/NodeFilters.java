@@ -41,6 +41,13 @@ final class NodeFilters {
         return node.cordonedBy().isEmpty() ? "cordoned" : "cordoned by " + node.cordonedBy();
     }
 
+    static @Nullable String acceptedByOperator(Demands pod, NodeFacts node) {
+        return node.operator()
+                .refusal(pod.traits())
+                .or(node.operator()::closure)
+                .orElse(null);
+    }
+
     static @Nullable String tolerated(Demands pod, NodeFacts node) {
         for (Taint taint : node.taints()) {
             if (KEEP_OFF.contains(taint.getEffect()) && !isTolerated(pod, taint)) {

@@ -41,6 +41,7 @@ public final class NodeLedger {
     private final TreeMap<Integer, Integer> priorities = new TreeMap<>();
     private final Map<String, Integer> floors = new HashMap<>();
     private final Map<String, Integer> ownNodes = new HashMap<>();
+    private final Map<String, Integer> refusedNames = new HashMap<>();
     private final Map<Demands, Eligibility> eligibilities = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
@@ -189,7 +190,7 @@ public final class NodeLedger {
     }
 
     Eligibility eligible(Demands demands) {
-        Demands key = ownNodes.containsKey(demands.project()) ? demands : demands.ofNoProject();
+        Demands key = demands.reduced(ownNodes.containsKey(demands.project()), refusedNames.keySet());
         return eligibilities.computeIfAbsent(key, each -> new Eligibility(each, nodes(), bySlot.size()));
     }
 
@@ -290,6 +291,9 @@ public final class NodeLedger {
     }
 
     private void own(NodeState node, int by) {
+        for (String name : node.facts().operator().refused()) {
+            refusedNames.merge(name, by, (before, more) -> before + more == 0 ? null : before + more);
+        }
         String project = node.facts()
                 .labels()
                 .getOrDefault(Labels.NODE_PROJECT, node.facts().soleProject());

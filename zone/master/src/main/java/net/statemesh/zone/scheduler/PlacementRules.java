@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Domain;
+import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,8 @@ final class PlacementRules {
                 terms(spec),
                 Objects.requireNonNullElse(spec.getTolerations(), List.of()),
                 List.copyOf(unknown),
-                Boolean.FALSE.equals(spec.getHostUsers()));
+                Boolean.FALSE.equals(spec.getHostUsers()),
+                PodTraits.of(pod));
     }
 
     List<SpreadRule> spread() {

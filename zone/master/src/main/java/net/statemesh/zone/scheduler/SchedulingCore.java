@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,10 @@ public final class SchedulingCore {
     /** Updates a node. {@code allowUnisolated} lets nodes without network policy enforcement serve all projects. */
     public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
         put(NodeFacts.of(node, seat, allowUnisolated, priceCap), nowMillis);
+    }
+
+    public void putNode(Node node, Seat seat, boolean allowUnisolated, OperatorSettings operator, long nowMillis) {
+        put(NodeFacts.of(node, seat, allowUnisolated, priceCap, operator), nowMillis);
     }
 
     void put(NodeFacts node, long nowMillis) {

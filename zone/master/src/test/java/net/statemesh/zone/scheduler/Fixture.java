@@ -14,6 +14,7 @@ import java.util.Set;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.application.Priority;
+import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -226,7 +227,8 @@ final class Fixture {
                                             .build()),
                             List.copyOf(tolerations),
                             List.of(),
-                            false),
+                            false,
+                            PodTraits.NONE),
                     project + "/" + application,
                     new Resources(cpuMillis, memoryBytes, 1, gpus),
                     priority.value(),

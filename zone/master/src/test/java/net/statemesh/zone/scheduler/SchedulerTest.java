@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
+import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.project.Profile;
 import net.statemesh.zone.scheduler.Fixture.NodeFixture;
 import net.statemesh.zone.scheduler.Fixture.PodFixture;
@@ -259,7 +260,8 @@ class SchedulerTest {
                         List.of(),
                         List.of(),
                         List.of("topology spread over rack"),
-                        false),
+                        false,
+                        PodTraits.NONE),
                 plain.application(),
                 plain.resources(),
                 0,

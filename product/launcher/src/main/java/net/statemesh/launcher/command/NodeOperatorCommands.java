@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.command;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import net.statemesh.cli.CommandEntry;
+import net.statemesh.cli.Session;
+import net.statemesh.cli.output.OutputOption;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.launcher.join.NodeControl;
+import net.statemesh.launcher.join.NodeSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The commands with which an operator controls the node that they run on. */
+public final class NodeOperatorCommands {
+    private NodeOperatorCommands() {}
+
+    public static CommandEntry set() {
+        return CommandEntry.leaf("set", "Change or show this node's limits and what it refuses to run.", Change::new);
+    }
+
+    @Command(
+            description =
+                    "Options that you leave out keep their values, and an empty value removes a setting. Replicas that the node no longer accepts move to other nodes.",
+            mixinStandardHelpOptions = true)
+    static final class Change implements Callable<Integer> {
+        private final Session session;
+
+        @Spec
+        private CommandSpec command = CommandSpec.create();
+
+        @Mixin
+        private final OperatorOptions options = new OperatorOptions();
+
+        @Mixin
+        private final StepTimeout timeout = new StepTimeout();
+
+        @Mixin
+        private final OutputOption output = new OutputOption();
+
+        Change(Session session) {
+            this.session = session;
+        }
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            NodeSettings changes = options.given("", "");
+            NodeFolder.State state = NodeAlertsCommands.enrollment(session, command);
+            if (!changes.network().isEmpty() || !changes.operator().isEmpty()) {
+                new NodeControl(state, timeout.steps(session)).change(changes);
+            }
+            Map<String, String> settings = NodeControl.settings();
+            if (output.format().isDocument()) {
+                session.console().result(Documents.render(output.format(), settings));
+            } else if (settings.isEmpty()) {
+                session.console().result("This node has the default settings.");
+            } else {
+                settings.forEach((name, value) -> session.console().result("--" + name + " " + value));
+            }
+            return 0;
+        }
+    }
+}

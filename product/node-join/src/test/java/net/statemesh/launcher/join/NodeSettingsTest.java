@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import net.statemesh.api.node.OperatorSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeSettingsTest {
+    @Test
+    void changesKeepTheOtherSettingsAndThoseOfAnEarlierRelease(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("settings.json"),
+                "{\"cgroupRoot\":\"/pods\",\"binaries\":\"\",\"network\":{\"--allow-smtp\":\"true\"}}");
+        NodeRecords.write(file, new NodeSettings("", "", Map.of(), Map.of("egress", "zone", "disk", "9Gi")).over(file));
+
+        assertThat(OperatorSettings.read(file).diskBytes()).hasValue(9L << 30);
+        assertThat(new NodeSettings("", "", Map.of(), Map.of("disk", "")).over(file))
+                .isEqualTo(new NodeSettings("/pods", "", Map.of("--allow-smtp", "true"), Map.of("egress", "zone")));
+    }
+}
