@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.project.Profile;
+import net.statemesh.api.project.ProjectIsolation;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.validation.ProjectValidation;
 import net.statemesh.api.validation.Violation;
@@ -76,6 +78,12 @@ public final class CreateProject implements Callable<Integer> {
             description =
                     "Highest priority that its applications can request: Low, Normal (default) or High, which can preempt other pods.")
     private @Nullable Priority highestPriority;
+
+    @Option(
+            names = "--isolation",
+            paramLabel = "LEVEL",
+            description = "Isolation of new pods from their nodes: none, auto (default), user-namespace or sandbox.")
+    private @Nullable String isolation;
 
     @Option(names = "--new", description = "Fail if the project already exists.")
     private boolean onlyNew;
@@ -164,6 +172,9 @@ public final class CreateProject implements Callable<Integer> {
         if (owner != null) {
             spec.put("owner", owner);
         }
+        if (isolation != null) {
+            spec.set("isolation", Json.tree(isolation(isolation)));
+        }
         ObjectNode quota = Json.object();
         if (cpu != null) {
             quota.put("cpu", cpu);
@@ -185,6 +196,16 @@ public final class CreateProject implements Callable<Integer> {
             spec.set("quota", quota);
         }
         return manifest;
+    }
+
+    private static ProjectIsolation isolation(String word) {
+        return Stream.of(ProjectIsolation.values())
+                .filter(level -> level.name().replace('_', '-').equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new StateMeshException(
+                        CliErrors.USAGE,
+                        "--isolation is '" + word + "', but must be none, auto, user-namespace or sandbox.",
+                        "statemesh projects create --help"));
     }
 
     private void validate(ObjectNode manifest) {

@@ -62,7 +62,7 @@ public enum DiskQuota {
                 IMAGES.orDefault(given, settings),
                 EPHEMERAL_STORAGE.orDefault(given, settings),
                 API_OBJECTS.orDefault(given, settings));
-        return new ProjectSpec(spec.displayName(), spec.profile(), quota, spec.highestPriority(), spec.owner());
+        return spec.withQuota(quota);
     }
 
     private @Nullable Quantity orDefault(ProjectQuota given, Map<String, String> settings) {

@@ -33,10 +33,31 @@ public record ProjectSpec(
                 "User name or wallet address of the owner. Without it, only administrators have access.")
         @Size(min = 1, max = 253)
         @Nullable
-        String owner) {
+        String owner,
+
+        @JsonPropertyDescription(
+                "Isolation of new pods from their nodes. Auto uses user namespaces where nodes support them. Absent means Auto, or None for a project of an earlier release.")
+        @Nullable
+        ProjectIsolation isolation,
+
+        @JsonPropertyDescription("Stops the project's workloads, routes and buckets, and keeps its data.") @Nullable
+        Suspension suspension) {
     public ProjectSpec {
         profile = profile == null ? Profile.CLOUD : profile;
         highestPriority = highestPriority == null ? Priority.NORMAL : highestPriority;
+    }
+
+    public ProjectSpec(
+            @Nullable String displayName,
+            Profile profile,
+            @Nullable ProjectQuota quota,
+            Priority highestPriority,
+            @Nullable String owner) {
+        this(displayName, profile, quota, highestPriority, owner, null, null);
+    }
+
+    ProjectSpec withQuota(ProjectQuota other) {
+        return new ProjectSpec(displayName, profile, other, highestPriority, owner, isolation, suspension);
     }
 
     public static ProjectSpec ownedBy(@Nullable String owner) {
