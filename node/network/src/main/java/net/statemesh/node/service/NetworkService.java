@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -162,6 +163,18 @@ public final class NetworkService implements AutoCloseable {
         parts.keep(Daemon.start("disk-use", Set.of(StateMeshException.class), () -> {
             diskUse = measurement.apply(pods.all());
             return DISK_INTERVAL;
+        }));
+    }
+
+    /** Passes on the IDs of the sandboxes that the kubelet should have stopped. */
+    public void stopOverduePods(Consumer<List<String>> stop) {
+        OverduePods overdue = new OverduePods();
+        parts.keep(Daemon.start("overdue-pods", Set.of(StateMeshException.class), () -> {
+            List<String> found = pods.isListed() ? overdue.check(sandboxes.live(), pods.all()) : List.of();
+            if (!found.isEmpty()) {
+                stop.accept(found);
+            }
+            return OverduePods.INTERVAL;
         }));
     }
 

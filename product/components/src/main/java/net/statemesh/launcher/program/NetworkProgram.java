@@ -18,6 +18,7 @@ import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.disk.DiskUse;
+import net.statemesh.node.pod.ForcedStop;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
 
@@ -98,6 +99,7 @@ public final class NetworkProgram implements Program {
                                 config.stateDirectory(),
                                 options.file("--node-key"),
                                 service.usage())) {
+            service.stopOverduePods(sandboxes -> ForcedStop.of(sandboxes, ContainerdPaths.SOCKET));
             life.untilSignalled();
         }
     }
