@@ -3,6 +3,7 @@
 #pragma once
 #include "perimeter.h"
 #include "region.h"
+#include "share.h"
 
 #define MAX_RULES 256
 #define DNS_PORT 53
@@ -103,7 +104,7 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
         .protocol = packet->protocol,
     };
     struct state state = {.last = bpf_ktime_get_ns()};
-    struct state *known = bpf_map_lookup_elem(&flows, &flow);
+    struct state *known = recall(&flows, &older_flows, &flow);
     if (known && !packet->opens
         && state.last - known->last < (packet->protocol == IPPROTO_TCP ? TCP_IDLE_NS : OTHER_IDLE_NS)
         && (!outgoing || (known->as.address == as->address && known->as.port == as->port))) {
@@ -139,6 +140,6 @@ static __always_inline int decide(__u32 link, const struct pod *pod, const struc
     }
     if (outgoing)
         state.as = *as;
-    bpf_map_update_elem(&flows, &flow, &state, BPF_ANY);
+    store(&flows, &flow, &state);
     return TC_ACT_OK;
 }

@@ -70,7 +70,7 @@ static __always_inline bool asks_node_port(__u32 link, const struct node *node, 
     if (bpf_map_lookup_elem(&services, &port))
         return true;
     struct flow flow = flow_to_service(link, packet);
-    return bpf_map_lookup_elem(&choices, &flow);
+    return bpf_map_lookup_elem(&choices, &flow) || bpf_map_lookup_elem(&older_choices, &flow);
 }
 
 /*
@@ -82,7 +82,7 @@ static __always_inline void choose(__u32 link, const struct node *node, const st
 {
     struct sticky sticky = {.service = service_port_of(node, packet), .link = link};
     struct service *service = bpf_map_lookup_elem(&services, &sticky.service);
-    struct choice *known = bpf_map_lookup_elem(&choices, flow);
+    struct choice *known = recall(&choices, &older_choices, flow);
     if (known
         && (known->as.address || (packet->protocol == IPPROTO_TCP && !packet->opens) || serves(service, &known->to))) {
         *choice = *known;
@@ -105,7 +105,7 @@ static __always_inline void choose(__u32 link, const struct node *node, const st
         if (service->sticky_seconds)
             bpf_map_update_elem(&stickies, &sticky, choice, BPF_ANY);
     }
-    bpf_map_update_elem(&choices, flow, choice, BPF_ANY);
+    store(&choices, flow, choice);
 }
 
 /* Redirects the packet to the pod that sent it. */
@@ -139,7 +139,7 @@ static __always_inline int to_itself(struct __sk_buff *skb, __u32 link, const st
             .as = {.address = packet->target, .port = packet->target_port},
             .last = choice->last,
         };
-        bpf_map_update_elem(&choices, &answers, &answer, BPF_ANY);
+        store(&choices, &answers, &answer);
     }
     rewrite(skb, packet, true, &as);
     rewrite(skb, packet, false, &choice->to);
