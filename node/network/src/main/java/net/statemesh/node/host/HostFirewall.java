@@ -25,13 +25,17 @@ public final class HostFirewall {
     /** Bounds one pod's share of the machine's connection tracking table. */
     private static final int MAX_CONNECTIONS_PER_POD = 8192;
 
+    private static final int MAX_HOST_CONNECTIONS_PER_POD = 1024;
+
     private static final String CHAINS = """
             set connections { type ipv4_addr; flags dynamic; size 256; }
+            set host_connections { type ipv4_addr; flags dynamic; size 256; }
             chain arriving {
                 type filter hook prerouting priority raw;
                 iifname $mesh ip daddr != { $node, $pods } counter drop
                 ip saddr $pods iifname "veth*" ip daddr $zone ip daddr != { $node, $gateway } notrack
                 ip saddr $pods iifname "veth*" meta mark $region notrack
+                ip saddr $pods iifname "veth*" ip daddr $zone meta l4proto { tcp, udp } th dport 53 notrack
                 ip saddr $pods iifname "veth*" accept
                 iifname $mesh ip daddr $pods notrack
                 iifname $mesh accept
@@ -42,6 +46,7 @@ public final class HostFirewall {
             chain to_host {
                 type filter hook input priority filter - 10;
                 ip saddr $pods iifname "veth*" ip daddr != { $node, $gateway } counter drop
+                ip saddr $pods iifname "veth*" ct state new add @host_connections { ip saddr ct count over %d } counter drop
                 iifname != $mesh accept
                 ct state established,related accept
                 ip saddr $control accept
@@ -49,6 +54,10 @@ public final class HostFirewall {
                 ip saddr $machines udp dport { 10250, 21830-21836 } accept comment "health protocol and mesh probes"
                 ip saddr $machines tcp dport { 10270, 10271 } accept comment "volume replication"
                 counter drop
+            }
+            chain from_host {
+                type filter hook output priority raw;
+                ip daddr $pods meta l4proto { tcp, udp } th sport 53 notrack
             }
             chain through_host {
                 type filter hook forward priority filter - 10;
@@ -60,6 +69,7 @@ public final class HostFirewall {
                 ip daddr $zone counter drop comment "never in plaintext by the default route"
                 meta mark $region counter drop
                 ct state invalid counter drop comment "would leave without masquerading"
+                ct state new tcp flags & syn == 0 limit rate over 100/second counter drop comment "would flood the connection log"
                 ct state new add @connections { ip saddr ct count over %d } counter drop
                 tcp flags syn tcp option maxseg size set rt mtu
             }
@@ -67,7 +77,7 @@ public final class HostFirewall {
                 type nat hook postrouting priority srcnat;
                 ip saddr $pods ip daddr != $zone masquerade fully-random
             }
-            """.formatted(MAX_CONNECTIONS_PER_POD);
+            """.formatted(MAX_HOST_CONNECTIONS_PER_POD, MAX_CONNECTIONS_PER_POD);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostFirewall.class);
 

@@ -4,12 +4,15 @@ package net.statemesh.node.service;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.Metrics;
 import net.statemesh.daemon.StatusPages;
@@ -38,11 +42,13 @@ import net.statemesh.node.host.HostFirewall;
 import net.statemesh.node.host.HostNetworks;
 import net.statemesh.node.host.IptablesExceptions;
 import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.host.TrafficLimits;
 import net.statemesh.node.kube.LostNodes;
 import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.network.CniConfig;
 import net.statemesh.node.network.PodLinks;
 import net.statemesh.node.stateful.StatefulPods;
+import net.statemesh.node.trace.ConnectionLog;
 import net.statemesh.node.usage.NodeUsage;
 import net.statemesh.node.usage.TrafficFigures;
 import net.statemesh.node.wall.PinFolder;
@@ -81,10 +87,11 @@ public final class NetworkService implements AutoCloseable {
     private final NodeDns dns;
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
+    private final ConnectionLog connections;
     private volatile @Nullable NodeApi currentApi;
     private volatile Object diskUse = Map.of();
 
-    private NetworkService(NetworkConfig config, Parts parts) {
+    private NetworkService(NetworkConfig config, Parts parts) throws IOException {
         this.config = config;
         this.parts = parts;
         Path state = config.stateDirectory();
@@ -113,6 +120,12 @@ public final class NetworkService implements AutoCloseable {
                     List.of(),
                     List.of("run as root on Linux 5.15 or later, with libbpf installed"));
         });
+        NodeAddresses node = config.addresses();
+        connections = parts.keep(ConnectionLog.start(
+                state.resolve(ConnectionLog.FOLDER),
+                node.pods(),
+                node.address(),
+                node.zone().control()));
     }
 
     /**
@@ -145,6 +158,7 @@ public final class NetworkService implements AutoCloseable {
         links.removeGateway();
         PinFolder.unmount(stateDirectory.resolve(PINS));
         IptablesExceptions.remove(podRange);
+        TrafficLimits.remove();
         HostFirewall.remove();
     }
 
@@ -178,6 +192,34 @@ public final class NetworkService implements AutoCloseable {
         }));
     }
 
+    /** Follows the operator's limits on traffic. While the file is damaged, the last rules stay in force. */
+    public void limitTraffic(Path operatorSettings) {
+        TrafficLimits limits =
+                new TrafficLimits(config.stateDirectory(), config.addresses().pods());
+        parts.keep(Daemon.start("traffic-limits", Set.of(StateMeshException.class, IOException.class), () -> {
+            limits.enforce(OperatorSettings.read(operatorSettings), Instant.now());
+            return HOST_CHECK_INTERVAL;
+        }));
+    }
+
+    /** It is synchronized, so that an older view cannot replace the one that has a new pod. */
+    private synchronized void assignProjects() {
+        if (!pods.isListed()) {
+            return;
+        }
+        Map<String, String> projects = new HashMap<>();
+        sandboxes
+                .live()
+                .forEach(sandbox -> pods.find(sandbox.podUid())
+                        .ifPresent(pod -> projects.put(
+                                sandbox.link().address(), pod.getMetadata().getNamespace())));
+        try {
+            connections.assign(projects);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void guardHost() throws IOException {
         HostFirewall firewall = new HostFirewall(config.addresses());
         firewall.install();
@@ -186,6 +228,7 @@ public final class NetworkService implements AutoCloseable {
             blockHostNetworks();
             firewall.repair();
             IptablesExceptions.ensure(config.addresses().pods());
+            assignProjects();
             return HOST_CHECK_INTERVAL;
         }));
     }
@@ -231,8 +274,10 @@ public final class NetworkService implements AutoCloseable {
         }
         NodeApi api = Objects.requireNonNull(currentApi);
         StatefulPods.requireCurrent(pod.get(), api);
+        assignProjects(); // deletes what an earlier pod has left at this address
         datapath.protect(podUid, link);
         sandboxes.add(new Sandboxes.Sandbox(sandboxId, podUid, link));
+        assignProjects();
         announcer.announce(api, pod.get(), link.address());
     }
 

@@ -58,8 +58,12 @@ abstract class NodeFixture {
         }
     }
 
+    int connectionsPerSecond() {
+        return ServiceProcess.CONNECTIONS_PER_SECOND;
+    }
+
     void startService() throws IOException {
-        service = ServiceProcess.start(machines.node, folder, "run");
+        service = ServiceProcess.start(machines.node, folder, "run", connectionsPerSecond());
         soon().until(() -> !service.isAlive()
                 || Sockets.connects(machines.node, Sockets.ANY, Machines.NODE, NetworkService.STATUS_PORT));
         assertThat(service.isAlive()).as(log()).isTrue();
@@ -142,6 +146,10 @@ abstract class NodeFixture {
 
     /** Creates a Service on port 443 with one endpoint. */
     void service(String name, String address, String endpoint) {
+        service(name, address, endpoint, Machines.PORT);
+    }
+
+    void service(String name, String address, String endpoint, int port) {
         api.create("""
                 apiVersion: v1
                 kind: Service
@@ -154,8 +162,8 @@ abstract class NodeFixture {
                 metadata: {name: %1$s-manual, labels: {kubernetes.io/service-name: %1$s}}
                 addressType: IPv4
                 endpoints: [{addresses: [%2$s]}]
-                ports: [{port: 8080}]
-                """.formatted(name, endpoint));
+                ports: [{port: %3$d}]
+                """.formatted(name, endpoint, port));
     }
 
     List<String> events(TestPod pod) {

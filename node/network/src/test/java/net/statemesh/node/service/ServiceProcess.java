@@ -19,6 +19,11 @@ final class ServiceProcess {
     private ServiceProcess() {}
 
     static Process start(NetworkNamespace node, Path folder, String action) throws IOException {
+        return start(node, folder, action, CONNECTIONS_PER_SECOND);
+    }
+
+    static Process start(NetworkNamespace node, Path folder, String action, int connectionsPerSecond)
+            throws IOException {
         return new ProcessBuilder(
                         "nsenter",
                         "--net=/run/netns/" + node.name(),
@@ -30,7 +35,8 @@ final class ServiceProcess {
                         System.getProperty("java.class.path"),
                         ServiceProcess.class.getName(),
                         folder.toString(),
-                        action)
+                        action,
+                        Integer.toString(connectionsPerSecond))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("service.log").toFile())
                 .start();
@@ -42,7 +48,7 @@ final class ServiceProcess {
                 List.of(Ipv4Range.of(Machines.ALLOWED)),
                 List.of(Ipv4Range.of(Machines.DENIED)),
                 false,
-                CONNECTIONS_PER_SECOND);
+                Integer.parseInt(arguments[2]));
         NetworkConfig config =
                 new NetworkConfig("node-1", "test", NODE, egress, folder.resolve("state"), folder.resolve("cni"));
         if (arguments[1].equals("remove")) {

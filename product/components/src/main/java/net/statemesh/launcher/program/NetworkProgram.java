@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
@@ -99,6 +100,7 @@ public final class NetworkProgram implements Program {
                                 config.stateDirectory(),
                                 options.file("--node-key"),
                                 service.usage())) {
+            service.limitTraffic(options.file("--kubeconfig").resolveSibling(OperatorSettings.FILE));
             service.stopOverduePods(sandboxes -> ForcedStop.of(sandboxes, ContainerdPaths.SOCKET));
             life.untilSignalled();
         }

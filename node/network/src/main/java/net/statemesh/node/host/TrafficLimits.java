@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.node.NodeErrors;
+import net.statemesh.node.process.SystemCommand;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Enforces the operator's bandwidth and monthly traffic on pods. The node's own traffic always passes, so it stays ready. */
+public final class TrafficLimits {
+    private static final String TABLE = "ip statemesh-limits";
+    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+
+    /** The rest of the monthly traffic is for moving the replicas away. */
+    private static final int MOVE_AT_PERCENT = 90;
+
+    private static final Duration MIN_TIME_TO_MOVE = Duration.ofMinutes(5);
+    private static final int MAX_PERCENT_PER_POD = 90;
+    private static final long MAX_UNSAVED_BYTES = 16 << 20;
+
+    /** The kernel's token bucket overflows at higher rates. */
+    private static final long MAX_BYTES_PER_SECOND = 16_000_000_000L;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TrafficLimits.class);
+
+    private final Path stateDirectory;
+    private final Ipv4Range pods;
+    private @Nullable MonthlyTraffic traffic;
+    private @Nullable MonthlyTraffic saved;
+    private @Nullable String installed;
+
+    public TrafficLimits(Path stateDirectory, Ipv4Range pods) {
+        this.stateDirectory = stateDirectory;
+        this.pods = pods;
+        try {
+            traffic = MonthlyTraffic.read(stateDirectory).orElse(null);
+        } catch (IOException e) {
+            LOG.warn("this month's traffic is counted from zero: {}", e.getMessage());
+        }
+    }
+
+    /** Counts the traffic since the last call, and applies the limits. */
+    public void enforce(OperatorSettings settings, Instant now) throws IOException {
+        MonthlyTraffic reading = MonthlyTraffic.measure(now);
+        MonthlyTraffic used = traffic == null ? reading : traffic.plus(reading);
+        traffic = used;
+        long limit = settings.monthlyTrafficBytes().orElse(Long.MAX_VALUE);
+        Path marker = stateDirectory.resolve(OperatorSettings.TRAFFIC_EXHAUSTED);
+        if (used.bytes() < limit / 100 * MOVE_AT_PERCENT) {
+            Files.deleteIfExists(marker);
+        } else if (!Files.exists(marker)) {
+            LOG.warn("the machine has used {} of {} bytes this month, so its replicas move away", used.bytes(), limit);
+            Files.setLastModifiedTime(Files.createFile(marker), FileTime.from(now));
+            saved = null;
+        }
+        boolean isCutOff = used.bytes() >= limit
+                && now.isAfter(Files.getLastModifiedTime(marker).toInstant().plus(MIN_TIME_TO_MOVE));
+        install(rules(isCutOff, settings.bandwidthBitsPerSecond()));
+        if (saved == null || !saved.month().equals(used.month()) || used.bytes() - saved.bytes() >= MAX_UNSAVED_BYTES) {
+            used.write(stateDirectory);
+            saved = used;
+        }
+    }
+
+    public static void remove() {
+        apply("");
+    }
+
+    private String rules(boolean isCutOff, OptionalLong bitsPerSecond) {
+        if (!isCutOff && bitsPerSecond.isEmpty()) {
+            return "";
+        }
+        long rate = Math.min(bitsPerSecond.orElse(0) / Byte.SIZE, MAX_BYTES_PER_SECOND);
+        return """
+                table %1$s {
+                    set senders { type ipv4_addr; flags dynamic; size 256; }
+                    set receivers { type ipv4_addr; flags dynamic; size 256; }
+                    chain sent { %3$s; }
+                    chain received { %4$s; }
+                    chain forwarded {
+                        type filter hook forward priority filter - 5;
+                        ip saddr %2$s ip daddr != %2$s goto sent
+                        ip daddr %2$s ip saddr != %2$s goto received
+                    }
+                }
+                """.formatted(
+                        TABLE,
+                        pods,
+                        isCutOff ? "counter drop" : police("senders", "saddr", rate),
+                        isCutOff ? "counter drop" : police("receivers", "daddr", rate));
+    }
+
+    /** A pod that ignores packet loss would otherwise leave nothing to its neighbours. */
+    private static String police(String set, String key, long bytesPerSecond) {
+        return "add @%s { ip %s limit rate over %s bytes/second } counter drop; limit rate over %s bytes/second counter drop"
+                .formatted(set, key, bytesPerSecond / 100 * MAX_PERCENT_PER_POD, bytesPerSecond);
+    }
+
+    private void install(String rules) {
+        if (!rules.equals(installed) || (!rules.isEmpty() && !tableExists())) {
+            apply(rules);
+            installed = rules;
+        }
+    }
+
+    private static boolean tableExists() {
+        try {
+            SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "list chain " + TABLE + " forwarded"));
+            return true;
+        } catch (StateMeshException _) {
+            return false;
+        }
+    }
+
+    private static void apply(String rules) {
+        SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "-f", "-"), REMOVAL + rules);
+    }
+}
