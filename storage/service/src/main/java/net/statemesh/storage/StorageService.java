@@ -89,7 +89,8 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         try {
             lockFolder();
             known = new KnownVolumes(config.folder());
-            Transport transport = parts.keep(new Transport(config.credentials()));
+            Transport transport = parts.keep(new Transport(
+                    config.credentials(), (peer, at) -> directory.get().admits(peer, at)));
             catalog = new CatalogClient(transport, config.voters());
             copies = parts.keep(
                     new Copies(config.folder().resolve("copies"), config.reservedBytes(), outdated::release));

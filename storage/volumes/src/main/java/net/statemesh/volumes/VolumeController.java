@@ -94,7 +94,8 @@ public final class VolumeController implements AutoCloseable {
             Bucket.Opener buckets,
             Clock clock)
             throws IOException {
-        Transport transport = parts.keep(new Transport(credentials));
+        Transport transport = parts.keep(
+                new Transport(credentials, (peer, at) -> membership.directory().admits(peer, at)));
         CatalogClient catalog =
                 new CatalogClient(transport, membership.directory().all());
         Storage storage = new Storage(

@@ -9,9 +9,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -51,6 +54,11 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
         this.loop = loop;
         this.greeted = greeted;
         this.broken = broken;
+    }
+
+    /** Is known once the handshake has succeeded. */
+    InetAddress peerAddress() {
+        return ((InetSocketAddress) Objects.requireNonNull(context).channel().remoteAddress()).getAddress();
     }
 
     public void send(long id, Consumer<ByteBuf> body) {

@@ -24,9 +24,11 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509TrustManager;
@@ -58,7 +60,15 @@ public final class Transport implements AutoCloseable {
     /** The listeners and the outgoing connections. */
     private final ChannelGroup opened;
 
+    private final BiPredicate<String, InetAddress> admits;
+
     public Transport(Credentials credentials) throws IOException {
+        this(credentials, (_, _) -> true);
+    }
+
+    /** @param admits checks the peer's name and address on each new connection, in both directions */
+    public Transport(Credentials credentials, BiPredicate<String, InetAddress> admits) throws IOException {
+        this.admits = admits;
         KeyManager key = credentials.keyManager();
         X509TrustManager zone = credentials.trusting(_ -> true);
         // Peers are verified by name, not by address.
@@ -101,7 +111,15 @@ public final class Transport implements AutoCloseable {
                 .channel());
     }
 
-    private static Line.Receiver opening(Line line, String peer, Service service) {
+    private void requireAdmitted(Line line, String peer) {
+        if (!admits.test(peer, line.peerAddress())) {
+            throw new IllegalStateException(
+                    "the zone has no node " + peer + " at " + line.peerAddress().getHostAddress());
+        }
+    }
+
+    private Line.Receiver opening(Line line, String peer, Service service) {
+        requireAdmitted(line, peer);
         return new Line.Receiver() {
             private Line.@Nullable Receiver opened;
 
@@ -123,10 +141,11 @@ public final class Transport implements AutoCloseable {
     public Line connect(EventLoop loop, Endpoint to, String topic, Line.Receiver receiver, Runnable broken) {
         Line line = new Line(
                 loop,
-                (_, peer) -> {
+                (connected, peer) -> {
                     if (!peer.equals(to.name())) {
                         throw new IllegalStateException(peer + " responded instead of " + to);
                     }
+                    requireAdmitted(connected, peer);
                     return receiver;
                 },
                 broken);

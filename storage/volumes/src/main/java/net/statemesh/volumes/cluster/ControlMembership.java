@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.block.catalog.Command;
@@ -75,7 +76,7 @@ public final class ControlMembership implements Membership, AutoCloseable {
         this.address = address;
         this.machines = machines;
         this.clock = clock;
-        directory = Directory.ofFounders(List.of(), address);
+        directory = Directory.ofFounders(List.of(), address).withNodeAddresses(Map.of());
         authority = new StorageAuthority(client, folder, clock);
         try {
             users = parts.keep(new ClaimUsers(client));
@@ -102,7 +103,8 @@ public final class ControlMembership implements Membership, AutoCloseable {
         ConfigMap present = Bulletin.in(client).get();
         if (present != null) {
             Directory lost = Bulletin.of(present).directory();
-            Directory empty = new Directory(List.of(), List.of(), false, lost.controllerAddress(), lost.generation());
+            Directory empty = new Directory(
+                    List.of(), List.of(), false, lost.controllerAddress(), lost.generation(), lost.nodeAddresses());
             client.resource(withDirectory(present, empty)).update();
         }
     }
@@ -187,15 +189,29 @@ public final class ControlMembership implements Membership, AutoCloseable {
         }
         Directory before = Bulletin.of(present).directory();
         View zone = survey.getAndSet(null);
-        Directory next = voters.hasLostCatalog(before) ? voters.found(clock.millis()) : voters.after(before, zone);
+        Directory planned = voters.hasLostCatalog(before) ? voters.found(clock.millis()) : voters.after(before, zone);
+        Directory next =
+                planned.withNodeAddresses(grantedAddresses(nodes.getStore().list()));
         ConfigMap wanted = withWokenNodes(next.equals(before) ? present : withDirectory(present, next));
         if (!wanted.getData().equals(present.getData())) {
             client.resource(wanted).update();
         }
         if (!next.equals(before)) {
-            LOG.info("event=directory-changed directory=\"{}\"", next);
+            LOG.info("event=directory-changed directory=\"{}\"", next.withNodeAddresses(null));
         }
         return next;
+    }
+
+    /** A revocation deletes the Node, and a node cannot change this annotation. */
+    static Map<String, String> grantedAddresses(List<Node> nodes) {
+        Map<String, String> addresses = new TreeMap<>();
+        for (Node node : nodes) {
+            String granted = node.getMetadata().getAnnotations().get(NodeGrant.ANNOTATION_PREFIX + "address");
+            if (granted != null) {
+                addresses.put(node.getMetadata().getName(), granted);
+            }
+        }
+        return addresses;
     }
 
     private static ConfigMap withDirectory(ConfigMap present, Directory next) {

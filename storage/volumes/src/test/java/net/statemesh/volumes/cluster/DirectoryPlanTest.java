@@ -4,6 +4,9 @@ package net.statemesh.volumes.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +29,28 @@ class DirectoryPlanTest {
                         name, name, name.equals(node) ? Host.Use.LEAVING : Host.Use.OPEN, 0, 1, 0, 1, Set.of()))
                 .toList();
         return new View(0, List.of(), Map.of(), List.of(), hosts, Map.of(), List.of(voters));
+    }
+
+    @Test
+    void storedBulletinAdmitsNodesOnlyAtTheirGrantedAddresses() {
+        Node granted = new NodeBuilder()
+                .withNewMetadata()
+                .withName("a")
+                .addToAnnotations("grant.statemesh.net/address", "10.32.4.1")
+                .endMetadata()
+                .build();
+        Node other =
+                new NodeBuilder().withNewMetadata().withName("b").endMetadata().build();
+        Directory planned = Directory.ofFounders(List.of(), "y:3")
+                .withNodeAddresses(ControlMembership.grantedAddresses(List.of(granted, other)));
+
+        Directory stored = Bulletin.of(new Bulletin(UUID.randomUUID(), "", planned).toConfigMap(null))
+                .directory();
+
+        assertThat(stored).isEqualTo(planned);
+        assertThat(stored.admits("a", InetAddress.ofLiteral("10.32.4.1"))).isTrue();
+        assertThat(stored.admits("a", InetAddress.ofLiteral("10.32.4.2"))).isFalse();
+        assertThat(stored.admits("b", InetAddress.ofLiteral("10.32.4.1"))).isFalse();
     }
 
     @Test
