@@ -8,18 +8,25 @@ import java.time.Duration;
 import java.util.List;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.images.PauseImage;
+import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.containerd.ContainerdPaths;
+import net.statemesh.launcher.containerd.PullFirewall;
 import net.statemesh.launcher.containerd.RegistryMirrors;
 import net.statemesh.launcher.containerd.RuntimeLimits;
+import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.pki.ZonePki;
+import net.statemesh.launcher.registry.RegistryTokens;
+import net.statemesh.launcher.role.NetworkOptions;
+import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.node.ContainerdConfig;
 import net.statemesh.node.Privileges;
 import net.statemesh.node.RegistryHosts;
+import net.statemesh.node.host.EgressRules;
 import net.statemesh.node.network.CniConfig;
 
 /** The container runtime of each node. Its containers outlive it. */
@@ -36,6 +43,11 @@ final class ContainerdProgram implements Program {
             [plugins."io.containerd.cri.v1.images"]
               use_local_image_pull = true
             """;
+
+    private static final String SNAPSHOTTER = "snapshotter = \"overlayfs\"\n";
+
+    /** containerd would give a stored layer to every image that names its digest, without asking a registry. */
+    private static final String DISCARD_LAYERS = "    discard_unpacked_layers = true\n";
 
     /** Where containerd reads how pods are connected, which the node's agent writes. */
     static Path networks(ZoneFolder folder, String node) {
@@ -62,6 +74,7 @@ final class ContainerdProgram implements Program {
             case Placement.EnrolledNode node -> {
                 Path config = node.paths().node().path().resolve(CONFIG);
                 yield List.of(definition(name(), config, () -> writeFiles(node, config))
+                        .asService(service -> firewall(node).guard(service))
                         .asService(service ->
                                 service.withEnvironment("PATH", node.runtime().searchPath()))
                         .asService(service ->
@@ -75,6 +88,14 @@ final class ContainerdProgram implements Program {
     @Override
     public void beforeEnd(Site site, Duration longest) {
         NodeContainers.stopAll(site.folder(), site.zone().nodeNames(), longest);
+    }
+
+    static PullFirewall firewall(NodeFolder folder, EgressRules egress) {
+        return new PullFirewall(folder, egress, List.of(ControlMachine.REGISTRY_PORT, RegistryTokens.PORT));
+    }
+
+    private static PullFirewall firewall(Placement.EnrolledNode node) {
+        return firewall(node.paths().node(), NetworkOptions.egress(new RoleOptions(node.networkOptions())));
     }
 
     private static ProcessDefinition definition(String name, Path config, ProcessDefinition.Step files) {
@@ -129,6 +150,7 @@ final class ContainerdProgram implements Program {
         NodePaths paths = node.paths();
         RegistryMirrors registries = new RegistryMirrors(paths.node());
         registries.write(node.state().zone());
+        firewall(node).writeFiles(node.state().zone());
         Files.createDirectories(paths.cni());
         ContainerdConfig containerd = new ContainerdConfig(
                 paths.containerd(),
@@ -143,7 +165,10 @@ final class ContainerdProgram implements Program {
                 Privileges.hasAppArmor());
         PrivateFile.write(
                 config,
-                containerd.render().replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd())
+                containerd
+                                .render()
+                                .replace(SNAPSHOTTER, SNAPSHOTTER + DISCARD_LAYERS)
+                                .replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd())
                         + (node.runtime().provides("containerd") ? LOCAL_PULL : ""));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import net.statemesh.client.KeyFile;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Messages;
+import net.statemesh.launcher.containerd.PullFirewall;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
@@ -83,6 +84,7 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
         removeFolder(Places.KUBELET);
         services.removeAll();
         if (state.isPresent()) {
+            PullFirewall.remove();
             NetworkService.remove(
                     Places.NETWORK, Places.CNI, Ipv4Range.of(state.get().grant().podRange()));
         }

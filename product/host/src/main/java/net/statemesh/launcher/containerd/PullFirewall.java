@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.launcher.containerd;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cluster.service.Service;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.join.client.NodeFolder;
+import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.folder.PrivateFile;
+import net.statemesh.launcher.process.Command;
+import net.statemesh.node.host.EgressRules;
+import net.statemesh.node.host.HostNetworks;
+
+/**
+ * Keeps containerd away from the addresses that pods cannot reach. It filters the connections of containerd's cgroup, so it also covers
+ * redirects, token realms, foreign layers and DNS names. Not thread-safe.
+ */
+public final class PullFirewall {
+    private static final String TABLE = "inet statemesh-pulls";
+    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Path RESOLVERS = Path.of("/etc/resolv.conf");
+
+    /** Includes the rules, and applies them to the cgroup in which containerd started last. */
+    private static final Path BINDING = ContainerdPaths.STATE.resolve("pull-firewall.nft");
+
+    /** nftables stores a cgroup's ID, which can change at each start. A cgroup namespace hides the cgroup's level, so every level is tested. */
+    private static final String START = """
+            set -e
+            trap 'echo "containerd does not start without its firewall, which needs cgroup v2 and nft_socket" >&2' EXIT
+            rules=$1 binding=$2; shift 2
+            group=$(sed -n 's|^0::/||p' /proc/self/cgroup)
+            [ -e /sys/fs/cgroup/cgroup.controllers ] || group=unified${group:+/$group}
+            [ -e "/sys/fs/cgroup/$group/cgroup.controllers" ]
+            if [ "${group##*/}" != statemesh-containerd.service ]; then
+              group=${group:+$group/}statemesh-containerd
+              mkdir -p "/sys/fs/cgroup/$group"
+              echo $$ > "/sys/fs/cgroup/$group/cgroup.procs"
+            fi
+            mkdir -p "${binding%/*}"
+            {
+              printf 'include "%s"\\n' "$rules"
+              for level in $(seq 32); do
+                printf 'add rule TABLE leaving socket cgroupv2 level %s "%s" goto pulls\\n' "$level" "$group"
+              done
+            } > "$binding.new"
+            mv "$binding.new" "$binding"
+            flock "${binding%/*}" nft -f "$binding"
+            exec "$@"
+            """.replace("TABLE", TABLE);
+
+    private final NodeFolder folder;
+    private final EgressRules egress;
+    private final List<Integer> registryPorts;
+    private String loaded = "";
+
+    /** @param registryPorts stay open at the zone's control machines */
+    public PullFirewall(NodeFolder folder, EgressRules egress, List<Integer> registryPorts) {
+        this.folder = folder;
+        this.egress = egress;
+        this.registryPorts = registryPorts;
+    }
+
+    /** Makes containerd load the rules before it starts, or else exit. */
+    public Service guard(Service containerd) {
+        return containerd.wrappedIn("sh", script().toString(), rules().toString(), BINDING.toString());
+    }
+
+    public void writeFiles(ZoneProfile zone) throws IOException {
+        write(script(), START);
+        write(rules(), render(zone));
+    }
+
+    public Daemon keepCurrent() {
+        return Daemon.start("pull-firewall", Set.of(IOException.class, StateMeshException.class), () -> {
+            refresh();
+            return INTERVAL;
+        });
+    }
+
+    /** Follows the machine's networks and the zone's control machines, and restores a deleted table. */
+    public void refresh() throws IOException {
+        Optional<NodeFolder.State> state = folder.state();
+        if (state.isEmpty() || Files.notExists(BINDING)) {
+            return;
+        }
+        String wanted = render(state.get().zone());
+        // Listing the other chain would make nft search all cgroups for each rule.
+        if (write(rules(), wanted)
+                || !wanted.equals(loaded)
+                || !Command.attempt(List.of("nft", "list chain " + TABLE + " pulls"))
+                        .succeeded()) {
+            Command.run(List.of("flock", ContainerdPaths.STATE.toString(), "nft", "-f", BINDING.toString()));
+            loaded = wanted;
+        }
+    }
+
+    /** Removes the table if it exists. */
+    public static void remove() {
+        Command.run(List.of("nft", "-f", "-"), REMOVAL);
+    }
+
+    /** IPv6 is closed, as it is for pods, because a LAN's addresses cannot be told from public ones. */
+    private String render(ZoneProfile zone) throws IOException {
+        Stream<String> registries = zone.controlMachines().stream()
+                .flatMap(control ->
+                        registryPorts.stream().map(port -> accept(InetAddress.ofLiteral(control.address()), port)));
+        String open = Stream.concat(registries, resolvers().map(address -> accept(address, 53)))
+                .collect(Collectors.joining("\n    "));
+        String blocked = Stream.concat(
+                        egress.blocked(HostNetworks.read()).stream(),
+                        Stream.of(zone.addresses().range()))
+                .map(Object::toString)
+                .sorted()
+                .map(range -> "ip daddr " + range + " goto refuse")
+                .collect(Collectors.joining("\n    "));
+        return REMOVAL + """
+                table %s {
+                  chain refuse {
+                    meta l4proto tcp counter reject with tcp reset
+                  }
+                  chain pulls {
+                    %s
+                    oifname "lo" goto refuse
+                    meta nfproto ipv6 goto refuse
+                    %s
+                  }
+                  chain leaving {
+                    type filter hook output priority mangle;
+                    meta l4proto != tcp accept
+                    ct direction reply accept comment "streams of exec and attach"
+                    oifname "smesh*" tcp flags & syn == 0 accept comment "spares volume traffic the further rules"
+                  }
+                }
+                """.formatted(TABLE, open, blocked);
+    }
+
+    private static String accept(InetAddress address, int port) {
+        String text = address.getHostAddress().replaceFirst("%.*", "");
+        return (text.contains(":") ? "ip6" : "ip") + " daddr " + text + " tcp dport " + port + " accept";
+    }
+
+    /** Large DNS responses need TCP. */
+    private static Stream<InetAddress> resolvers() throws IOException {
+        return (Files.exists(RESOLVERS) ? Files.readString(RESOLVERS, StandardCharsets.ISO_8859_1) : "")
+                .lines()
+                .map(line -> line.strip().split("[\\s%]+", -1))
+                .filter(words -> words.length > 1 && words[0].equals("nameserver"))
+                .flatMap(words -> {
+                    try {
+                        return Stream.of(InetAddress.ofLiteral(words[1]));
+                    } catch (IllegalArgumentException _) {
+                        return Stream.empty();
+                    }
+                });
+    }
+
+    private Path script() {
+        return folder.path().resolve("pull-firewall.sh");
+    }
+
+    private Path rules() {
+        return folder.path().resolve("pull-firewall.nft");
+    }
+
+    /** Returns whether the file has changed. */
+    private static boolean write(Path file, String text) throws IOException {
+        boolean differs = Files.notExists(file) || !Files.readString(file).equals(text);
+        if (differs) {
+            PrivateFile.write(file, text);
+        }
+        return differs;
+    }
+}
