@@ -26,6 +26,10 @@ public final class Reason {
     public static final String QUOTA_EXCEEDED = "QuotaExceeded";
     /** Billing has paused the project, because its funds do not cover two billing periods. */
     public static final String OUT_OF_FUNDS = "OutOfFunds";
+
+    public static final String PROJECT_SUSPENDED = "ProjectSuspended";
+    public static final String PROJECT_RESUMED = "ProjectResumed";
+    public static final String NAME_RETIRED = "NameRetired";
     /** Billing has paused the project, because its monthly limit does not cover two more billing periods. */
     public static final String SPEND_LIMIT_REACHED = "SpendLimitReached";
     /** The project's spend limit does not cover additional replicas. The others keep running. */
