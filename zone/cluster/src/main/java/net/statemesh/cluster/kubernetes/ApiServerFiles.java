@@ -6,7 +6,7 @@ import java.util.Base64;
 
 /** The configuration files of kube-apiserver. */
 final class ApiServerFiles {
-    /** A namespace without a Pod Security label gets the baseline level. */
+    /** A namespace without a Pod Security label gets the baseline level. Each identity has its own budget of Events. */
     static final String ADMISSION = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AdmissionConfiguration
@@ -16,6 +16,11 @@ final class ApiServerFiles {
                   apiVersion: pod-security.admission.config.k8s.io/v1
                   kind: PodSecurityConfiguration
                   defaults: {enforce: baseline, enforce-version: latest}
+              - name: EventRateLimit
+                configuration:
+                  apiVersion: eventratelimit.admission.k8s.io/v1alpha1
+                  kind: Configuration
+                  limits: [{type: User, qps: 10, burst: 1000, cacheSize: 16384}]
             """;
 
     /**

@@ -63,7 +63,7 @@ public record KubernetesServers(Path binaries, Path home, Path pki, String autho
                         "--anonymous-auth=false",
                         "--client-ca-file=" + certificate(authority),
                         "--authorization-config=" + new AuthorizationFile(home).ensure(),
-                        "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement,DenyServiceExternalIPs",
+                        "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement,DenyServiceExternalIPs,EventRateLimit",
                         "--admission-control-config-file=" + admission,
                         "--allow-privileged=true",
                         "--etcd-servers=" + EtcdServer.clientUrl("127.0.0.1"),

@@ -40,6 +40,7 @@ public final class AdmissionPolicies {
                                 NodePolicies.metadata(),
                                 NodePolicies.status(),
                                 NodePolicies.podStatus(),
+                                NodePolicies.events(),
                                 WorkloadPolicies.templates(),
                                 WorkloadPolicies.services(),
                                 ApiObjectPolicy.policy(),

@@ -22,6 +22,9 @@ final class NodePolicies {
             List.of("kubernetes.io/os", "kubernetes.io/arch", "beta.kubernetes.io/os", "beta.kubernetes.io/arch");
     private static final List<String> DRAIN_ANNOTATIONS = List.of(Annotations.CORDONED_BY, Annotations.DRAINED_BY);
 
+    /** The output of a failed probe has up to 10 KiB. */
+    private static final int MAX_EVENT_BYTES = 16 << 10;
+
     private NodePolicies() {}
 
     /**
@@ -122,6 +125,38 @@ final class NodePolicies {
                 .require(
                         "object.metadata.?annotations == oldObject.metadata.?annotations && object.metadata.?finalizers == oldObject.metadata.?finalizers",
                         "a node may not change the annotations or finalizers of a pod");
+    }
+
+    /** The Node authorizer knows which pods and claims a node has. The API server limits the rate only for the core group. */
+    static PolicyBuilder events() {
+        return ofNodes("events")
+                .on("", List.of("events"), CREATE, UPDATE)
+                .on("events.k8s.io", List.of("events"), CREATE, UPDATE)
+                .let("node", "request.userInfo.username.substring(size('system:node:'))")
+                .let("event", "dyn(object)")
+                .let("subject", "variables.event.involvedObject")
+                .require("request.requestResource.group == ''", "a node may write Events only with the apiVersion v1")
+                .require(
+                        "size(bytes('%s'.format([variables.event]))) <= " + MAX_EVENT_BYTES,
+                        "a node's Event may have at most " + MAX_EVENT_BYTES + " bytes")
+                .require(
+                        """
+                        [variables.event, dyn(oldObject)].all(e, e == null
+                          || (e.?source.?host.orValue('') == variables.node
+                            && e.?source.?component.orValue('') in ['kubelet', 'statemesh-node']
+                            && %s in ['', variables.node]))
+                        """.formatted(Cel.annotation("e", Annotations.ACTOR)),
+                        "the node ${variables.node} may write only Events that name it as their source and actor")
+                .require(
+                        """
+                        variables.subject.kind == 'Node'
+                          ? variables.subject.name == variables.node && request.namespace == 'default'
+                          : variables.subject.kind in ['Pod', 'PersistentVolumeClaim']
+                            && variables.subject['namespace'] == request.namespace
+                            && authorizer.group('').resource(variables.subject.kind.lowerAscii() + 's')
+                              .namespace(request.namespace).name(variables.subject.name).check('get').allowed()
+                        """,
+                        "involvedObject must be the node ${variables.node}, one of its pods, or a claim of such a pod");
     }
 
     private static String addresses(String field) {

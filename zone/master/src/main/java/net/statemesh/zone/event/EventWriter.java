@@ -25,6 +25,7 @@ final class EventWriter implements AutoCloseable {
     private static final int CLIENT_ERROR = 4;
 
     private static final int NOT_FOUND = 404;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
 
     private record Kind(String objectUid, String reason, String message) {}
@@ -71,7 +72,7 @@ final class EventWriter implements AutoCloseable {
                 written.put(kind, new Written(before.name(), before.count() + 1));
             }
         } catch (KubernetesClientException e) {
-            if (e.getCode() / 100 != CLIENT_ERROR) {
+            if (e.getCode() / 100 != CLIENT_ERROR || e.getCode() == TOO_MANY_REQUESTS) {
                 throw e;
             }
             LOG.debug("event refused: {} {}: {}", event.getReason(), event.getMessage(), e.getMessage());
