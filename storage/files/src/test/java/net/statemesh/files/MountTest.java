@@ -72,6 +72,26 @@ class MountTest {
         }
     }
 
+    /** Perl calls open_tree, mount_setattr and move_mount as runc does. This needs Linux 6.12. */
+    @Test
+    void anIdmappedMountStoresTheUsersOfThePod() throws Exception {
+        assertThat(one.sh("""
+                mkdir -m 777 mapped
+                unshare --mount perl -e '
+                  my $holder = open(my $ready, "-|", "unshare", "--user", "sh", "-c", "echo; exec sleep 600") or die $!;
+                  <$ready>;
+                  system("echo 0 131072 65536 > /proc/$holder/$_") for qw(uid_map gid_map);
+                  open(my $users, "<", "/proc/$holder/ns/user") or die $!;
+                  kill 9, $holder;
+                  my ($path, $empty, $idmap) = ("mapped", "", pack("Q4", 0x100000, 0, 0, fileno $users));
+                  my $tree = syscall(428, -100, $path, 1);
+                  syscall(442, $tree, $empty, 0x1000, $idmap, 32) == 0 or die "mount_setattr: $!";
+                  syscall(429, $tree, $empty, -100, $path, 4) == 0 or die "move_mount: $!";
+                  exec qw(setpriv --reuid 131079 --regid 131080 --clear-groups touch mapped/file)'
+                stat -c %u:%g mapped/file
+                """)).isEqualToIgnoringWhitespace("7:8");
+    }
+
     @Test
     void busyReadersNeverOpenAnOlderVersionThanTheLastClose() throws Exception {
         Path written = Files.writeString(one.path().resolve("versions"), "x");

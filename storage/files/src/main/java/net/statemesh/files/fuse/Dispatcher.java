@@ -87,7 +87,7 @@ final class Dispatcher {
     private static boolean respondEarly(Incoming in, Outgoing out) {
         if (in.opcode() == Fuse.STATFS) {
             statfs(new Operations.Usage(0, 0, Quota.NONE), out);
-        } else if (in.opcode() == Fuse.GETATTR && in.node() == Inode.ROOT && in.uid() == 0) {
+        } else if (in.opcode() == Fuse.GETATTR && in.node() == Inode.ROOT && Caller.isRoot(in)) {
             out.attributes(UNOPENED_ROOT, System.nanoTime());
         }
         return out.payloadBytes() > 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.files.fuse;
 
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
@@ -24,6 +26,12 @@ public final class FuseDevice implements KernelCache {
     private static final int DO_READDIRPLUS = 1 << 13;
     private static final int PARALLEL_DIROPS = 1 << 18;
     private static final int CACHE_SYMLINKS = 1 << 23;
+    private static final int INIT_EXT = 1 << 30;
+
+    /** In {@code flags2}, since Linux 6.12. A pod with a user namespace needs an idmapped mount. */
+    private static final int ALLOW_IDMAP = 1 << 8;
+
+    private static final int FLAGS2_AT = 32;
 
     final int descriptor;
 
@@ -49,9 +57,13 @@ public final class FuseDevice implements KernelCache {
                     | DO_READDIRPLUS
                     | PARALLEL_DIROPS
                     | CACHE_SYMLINKS
+ | INIT_EXT
                     | (sharedLocks ? POSIX_LOCKS | FLOCK_LOCKS : 0);
             byte[] body =
                     Fuse.init(init.u32(8), wanted & init.u32(12), MAX_BACKGROUND, CONGESTION_THRESHOLD, MAX_IO_BYTES);
+            if ((init.u32(12) & INIT_EXT) != 0) {
+                ByteBuffer.wrap(body).order(ByteOrder.nativeOrder()).putInt(FLAGS2_AT, ALLOW_IDMAP & init.u32(16));
+            }
             new Outgoing(arena.allocate(NOTIFICATION_BYTES, Long.BYTES))
                     .bytes(new Bytes(body))
                     .send(descriptor, init.unique(), 0);

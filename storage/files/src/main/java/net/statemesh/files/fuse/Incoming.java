@@ -35,6 +35,10 @@ record Incoming(MemorySegment buffer) {
         return buffer.get(ValueLayout.JAVA_INT, 28);
     }
 
+    int pid() {
+        return buffer.get(ValueLayout.JAVA_INT, 32);
+    }
+
     int u32(int offset) {
         return buffer.get(ValueLayout.JAVA_INT, (long) Fuse.IN_HEADER_BYTES + offset);
     }

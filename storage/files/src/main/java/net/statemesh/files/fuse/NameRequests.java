@@ -143,7 +143,7 @@ record NameRequests(Operations fs, Incoming in, Outgoing out, long deadline) {
 
     void listXattrs() {
         for (Inode.Xattr xattr : fs.attributes(in.node()).xattrs()) {
-            if (in.uid() == 0 || !xattr.name().toString().startsWith("trusted.")) {
+            if (!xattr.name().toString().startsWith("trusted.") || Caller.isRoot(in)) {
                 out.bytes(xattr.name()).zeros(1);
             }
         }
