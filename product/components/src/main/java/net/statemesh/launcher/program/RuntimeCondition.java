@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.node.RuntimeVersions;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
@@ -20,7 +21,7 @@ import net.statemesh.launcher.host.Host;
 import net.statemesh.node.kube.KubernetesApi;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the condition RuntimeVulnerable of an enrolled node up to date. */
+/** Keeps the conditions RuntimeVulnerable and FileSystemIdmap of an enrolled node up to date. */
 final class RuntimeCondition {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
@@ -33,6 +34,13 @@ final class RuntimeCondition {
                 api.patchNodeStatus(new NodeBuilder()
                         .withNewStatus()
                         .withConditions(of(versions, Instant.now()))
+                        .addNewCondition()
+                        .withType(RuntimeFeature.IDMAP_CONDITION)
+                        .withStatus("True")
+                        .withMessage("the file system driver allows idmapped mounts on Linux 6.12 or later")
+                        .withLastTransitionTime(
+                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+                        .endCondition()
                         .endStatus()
                         .build());
                 reported = versions;

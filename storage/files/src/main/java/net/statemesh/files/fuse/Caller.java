@@ -3,10 +3,10 @@ package net.statemesh.files.fuse;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The process behind a request. If a file system allows idmapped mounts, only requests that create a file name their user. */
 final class Caller {

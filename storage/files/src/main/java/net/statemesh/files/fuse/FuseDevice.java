@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.files.fuse;
 
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import net.statemesh.files.model.Bytes;
@@ -57,7 +57,7 @@ public final class FuseDevice implements KernelCache {
                     | DO_READDIRPLUS
                     | PARALLEL_DIROPS
                     | CACHE_SYMLINKS
- | INIT_EXT
+                    | INIT_EXT
                     | (sharedLocks ? POSIX_LOCKS | FLOCK_LOCKS : 0);
             byte[] body =
                     Fuse.init(init.u32(8), wanted & init.u32(12), MAX_BACKGROUND, CONGESTION_THRESHOLD, MAX_IO_BYTES);

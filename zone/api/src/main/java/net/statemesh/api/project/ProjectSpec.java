@@ -60,6 +60,12 @@ public record ProjectSpec(
         return new ProjectSpec(displayName, profile, other, highestPriority, owner, isolation, suspension);
     }
 
+    public ProjectSpec withDefaultIsolation(ProjectIsolation other) {
+        return isolation != null
+                ? this
+                : new ProjectSpec(displayName, profile, quota, highestPriority, owner, other, suspension);
+    }
+
     public static ProjectSpec ownedBy(@Nullable String owner) {
         return new ProjectSpec(null, Profile.CLOUD, null, Priority.NORMAL, owner);
     }

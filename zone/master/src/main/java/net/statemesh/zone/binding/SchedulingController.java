@@ -93,6 +93,7 @@ public final class SchedulingController implements AutoCloseable {
         seats.listen(this::putAllNodes);
         putAllNodes();
         cache.pods().getIndexer().list().forEach(this::podChanged);
+        cache.isolation().useForecast(this::wouldSupport);
         this.loop = Thread.ofVirtual().name("scheduler").start(this::run);
     }
 
@@ -133,6 +134,16 @@ public final class SchedulingController implements AutoCloseable {
         lock.lock();
         try {
             return core.wouldSpread(request, pod.getSpec().getNodeName());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean wouldSupport(Pod pod) {
+        PodRequest request = PodRequest.of(pod, profile(pod.getMetadata().getNamespace()));
+        lock.lock();
+        try {
+            return !closed && core.wouldSupport(request, nowMillis());
         } finally {
             lock.unlock();
         }

@@ -84,6 +84,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<IngressClass> ingressClasses;
     private final SharedIndexInformer<CustomDomain> domains;
     private final SharedIndexInformer<ConfigMap> settings;
+    private final IsolationView isolation;
 
     public ZoneCache(KubernetesClient client) {
         this(client, "");
@@ -134,6 +135,7 @@ public final class ZoneCache implements AutoCloseable {
         ingressIndex = new IngressIndex(ingresses);
         settings =
                 prepare(client.configMaps().inNamespace(SystemNames.NAMESPACE).withName(SystemNames.ZONE_CONFIG_MAP));
+        isolation = new IsolationView(api, projects, nodes);
     }
 
     /** Starts the watches and completes when they have synced. Retries while the API server is unavailable. */
@@ -258,12 +260,17 @@ public final class ZoneCache implements AutoCloseable {
         return isOwnEngine() || isDedicatedCluster();
     }
 
-    /** Returns a new pod with the zone's default limits and security settings. Only a dedicated cluster has any. */
+    /** Returns a new pod with its project's isolation and, on a dedicated cluster, the zone's defaults. */
     public Pod withPodDefaults(Pod pod) {
-        return isDedicatedCluster()
-                ? PodDefaults.applyTo(
-                        UserNamespaces.applyTo(pod, settings.getStore().list()))
-                : pod;
+        return isolation.applyTo(
+                isDedicatedCluster()
+                        ? PodDefaults.applyTo(
+                                UserNamespaces.applyTo(pod, settings.getStore().list()))
+                        : pod);
+    }
+
+    public IsolationView isolation() {
+        return isolation;
     }
 
     private boolean hasEngine(String engine) {

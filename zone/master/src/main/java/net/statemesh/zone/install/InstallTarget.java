@@ -2,8 +2,13 @@
 package net.statemesh.zone.install;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.node.v1.RuntimeClassBuilder;
 import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.node.Isolation;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.zone.admission.AdmissionPolicies;
 import net.statemesh.zone.admission.StrictEntrypoints;
 
@@ -18,8 +23,17 @@ enum InstallTarget {
         return switch (this) {
             case EXISTING_CLUSTER, EMBEDDED -> List.of();
             case EXISTING_CLUSTER_WITH_POLICIES -> AdmissionPolicies.forExistingCluster();
-            case DEDICATED_CLUSTER -> AdmissionPolicies.forDedicatedCluster(zone);
+            case DEDICATED_CLUSTER ->
+                Stream.concat(Stream.of(sandbox()), AdmissionPolicies.forDedicatedCluster(zone).stream())
+                        .toList();
         };
+    }
+
+    private static HasMetadata sandbox() {
+        return new RuntimeClassBuilder()
+                .withMetadata(ObjectMetadata.named(Isolation.RUNTIME_CLASS))
+                .withHandler(RuntimeFeature.SANDBOX_HANDLER)
+                .build();
     }
 
     /** Returns one of the zone's objects as it is installed here. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.node.PodTraits;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.project.Profile;
 
 /**
@@ -16,7 +17,6 @@ import net.statemesh.api.project.Profile;
  * @param project the pod's namespace, which the ledger's cache key leaves empty if no node is reserved for it
  * @param terms the required node affinity; one must match unless there are none
  * @param unknown descriptions of the pod's unsupported rules
- * @param userNamespace whether the pod has {@code hostUsers: false}
  */
 record Demands(
         String project,
@@ -25,7 +25,7 @@ record Demands(
         List<NodeSelectorTerm> terms,
         List<Toleration> tolerations,
         List<String> unknown,
-        boolean userNamespace,
+        Set<RuntimeFeature> runtime,
         PodTraits traits) {
     /** Drops what no node depends on, so that pods of different projects share a cache entry. */
     Demands reduced(boolean keepsProject, Set<String> refusedAnywhere) {
@@ -39,7 +39,11 @@ record Demands(
                 terms,
                 tolerations,
                 unknown,
-                userNamespace,
+                runtime,
                 new PodTraits(names, traits.isolation()));
+    }
+
+    Demands onAnyRuntime() {
+        return new Demands(project, profile, nodeSelector, terms, tolerations, unknown, Set.of(), traits);
     }
 }

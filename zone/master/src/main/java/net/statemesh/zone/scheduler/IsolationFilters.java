@@ -2,6 +2,8 @@
 package net.statemesh.zone.scheduler;
 
 import net.statemesh.api.Labels;
+import net.statemesh.api.node.Isolation;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,27 @@ final class IsolationFilters {
                 : "unable to enforce network policies";
     }
 
+    /** A node that requires user namespaces without having them must not attract a {@link Forecast}. */
+    static @Nullable String runtime(Demands pod, NodeFacts node) {
+        if (pod.traits().isolation() == Isolation.USER_NAMESPACE
+                && node.operator().isolation() != Isolation.NONE
+                && !node.userNamespaces()) {
+            return RuntimeFeature.USER_NAMESPACES.absence();
+        }
+        for (RuntimeFeature feature : pod.runtime()) {
+            if (!node.runtime().contains(feature)) {
+                return feature.absence();
+            }
+        }
+        return null;
+    }
+
     static @Nullable String userNamespace(Demands pod, NodeFacts node) {
-        return !pod.userNamespace() || node.userNamespaces() ? null : "without user namespaces";
+        return pod.traits().isolation() == Isolation.SANDBOX ? null : runtime(pod, node);
+    }
+
+    static @Nullable String sandbox(Demands pod, NodeFacts node) {
+        return pod.traits().isolation() == Isolation.SANDBOX ? runtime(pod, node) : null;
     }
 
     /** An unlabelled node offers {@link Profile#CLOUD}. A project's own nodes match any profile. */

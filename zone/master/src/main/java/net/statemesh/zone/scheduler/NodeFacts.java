@@ -20,6 +20,7 @@ import net.statemesh.api.node.NodeIsolation;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.node.Seat;
 import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param cordonedBy who cordoned it, or empty if unknown
  * @param soleProject the only project that a node without policy enforcement serves, or empty
  * @param discount how far its prices are below the zone's cap, from 0 to 1
- * @param userNamespaces whether its default runtime supports user namespaces
  */
 public record NodeFacts(
         String name,
@@ -46,7 +46,7 @@ public record NodeFacts(
         Seat seat,
         String soleProject,
         double discount,
-        boolean userNamespaces,
+        Set<RuntimeFeature> runtime,
         OperatorSettings operator) {
     /** The pressure conditions and their display names. */
     private static final Map<String, String> PRESSURES =
@@ -79,7 +79,7 @@ public record NodeFacts(
                 seat,
                 soleProject,
                 discount,
-                userNamespaces,
+                userNamespaces ? Set.of(RuntimeFeature.USER_NAMESPACES) : Set.of(),
                 OperatorSettings.NONE);
     }
 
@@ -173,7 +173,7 @@ public record NodeFacts(
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
                 Discount.of(Prices.offeredBy(ObjectMetadata.annotations(node)), cap),
-                hasUserNamespaces(status),
+                RuntimeFeature.offeredBy(node),
                 operator);
     }
 
@@ -183,12 +183,8 @@ public record NodeFacts(
         return kind == Domain.NODE ? name : labels.get(kind.label());
     }
 
-    private static boolean hasUserNamespaces(NodeStatus status) {
-        return status.getRuntimeHandlers().stream()
-                .filter(handler ->
-                        handler.getName() == null || handler.getName().isEmpty())
-                .anyMatch(handler -> handler.getFeatures() != null
-                        && Boolean.TRUE.equals(handler.getFeatures().getUserNamespaces()));
+    public boolean userNamespaces() {
+        return runtime.contains(RuntimeFeature.USER_NAMESPACES);
     }
 
     private static Set<String> pressures(NodeStatus status) {

@@ -30,5 +30,6 @@ record NodeFilter(String name, Check check) {
             new NodeFilter("ProjectIsolation", IsolationFilters::project),
             new NodeFilter("NetworkPolicy", IsolationFilters::enforcement),
             new NodeFilter("UserNamespace", IsolationFilters::userNamespace),
+            new NodeFilter("Sandbox", IsolationFilters::sandbox),
             new NodeFilter(PROFILE, IsolationFilters::profile));
 }

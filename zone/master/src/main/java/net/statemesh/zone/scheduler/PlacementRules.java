@@ -19,6 +19,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.PodTraits;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ final class PlacementRules {
                 terms(spec),
                 Objects.requireNonNullElse(spec.getTolerations(), List.of()),
                 List.copyOf(unknown),
-                Boolean.FALSE.equals(spec.getHostUsers()),
+                RuntimeFeature.neededBy(pod),
                 PodTraits.of(pod));
     }
 

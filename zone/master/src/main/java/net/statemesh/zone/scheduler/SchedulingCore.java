@@ -30,6 +30,7 @@ public final class SchedulingCore {
     private final SchedulingQueue queue = new SchedulingQueue();
     private final Map<String, Waiting> waiting = new HashMap<>();
     private final Gangs gangs = new Gangs();
+    private final Forecast forecast = new Forecast();
     private Prices priceCap = Prices.NONE;
 
     /** Sets the cap for the price offers that later calls of {@code putNode} pass, and returns whether it changed. */
@@ -163,6 +164,11 @@ public final class SchedulingCore {
                         .isPresent();
     }
 
+    /** Returns whether the node that is best for a pod which is about to be created supports its isolation. */
+    public boolean wouldSupport(PodRequest pod, long nowMillis) {
+        return forecast.supports(pod, ledger, nowMillis);
+    }
+
     /** Returns when {@link #next} has work without further events, or empty for never. */
     public OptionalLong dueMillis(long nowMillis) {
         return queue.dueMillis(nowMillis).map(OptionalLong::of).orElseGet(OptionalLong::empty);
@@ -280,6 +286,7 @@ public final class SchedulingCore {
     private void assume(Step.Choice choice) {
         ledger.assume(choice.pod(), choice.decision().node().orElseThrow());
         gangs.remove(choice.pod());
+        forecast.forget(choice.pod().key());
     }
 
     private void forget(String key, String uid) {

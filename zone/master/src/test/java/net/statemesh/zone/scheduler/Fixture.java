@@ -227,7 +227,7 @@ final class Fixture {
                                             .build()),
                             List.copyOf(tolerations),
                             List.of(),
-                            false,
+                            Set.of(),
                             PodTraits.NONE),
                     project + "/" + application,
                     new Resources(cpuMillis, memoryBytes, 1, gpus),

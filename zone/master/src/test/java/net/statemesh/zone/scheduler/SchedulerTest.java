@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.PodTraits;
@@ -260,7 +261,7 @@ class SchedulerTest {
                         List.of(),
                         List.of(),
                         List.of("topology spread over rack"),
-                        false,
+                        Set.of(),
                         PodTraits.NONE),
                 plain.application(),
                 plain.resources(),

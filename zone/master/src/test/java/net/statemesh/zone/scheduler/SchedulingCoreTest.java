@@ -76,6 +76,9 @@ class SchedulingCoreTest {
         core.putNode(
                 node.edit()
                         .editStatus()
+                        .withNewNodeInfo()
+                        .withKernelVersion("6.8.0")
+                        .endNodeInfo()
                         .addNewRuntimeHandler()
                         .withName("")
                         .withNewFeatures(true, true)
