@@ -14,6 +14,7 @@ import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.containerd.PullFirewall;
 import net.statemesh.launcher.containerd.RegistryMirrors;
 import net.statemesh.launcher.containerd.RuntimeLimits;
+import net.statemesh.launcher.containerd.SandboxRuntime;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -169,6 +170,8 @@ final class ContainerdProgram implements Program {
                                 .render()
                                 .replace(SNAPSHOTTER, SNAPSHOTTER + DISCARD_LAYERS)
                                 .replace("SystemdCgroup = false", "SystemdCgroup = " + Host.hasSystemd())
-                        + (node.runtime().provides("containerd") ? LOCAL_PULL : ""));
+                        + (node.runtime().provides("containerd") ? LOCAL_PULL : "")
+                        + SandboxRuntime.configure(
+                                node.runtime().searchPath(), paths.node().path(), Host.hasSystemd()));
     }
 }
