@@ -26,7 +26,7 @@ final class RootHelp {
             new Topic("Billing", List.of("bill", "prices", "wallet", "settlement", "bridge")),
             new Topic("Local zone", List.of("up", "down", "trust", "dev")),
             new Topic("Health", List.of("status", "doctor", "support-bundle")),
-            new Topic("Nodes and zones", List.of("node", "zone", "zones", "regions", "peers")),
+            new Topic("Nodes and zones", List.of("node", "zone", "zones", "regions", "peers", "abuse")),
             new Topic("Chain", List.of("chain", "towers", "vdf")));
 
     private static final String[] FOOTER = {
