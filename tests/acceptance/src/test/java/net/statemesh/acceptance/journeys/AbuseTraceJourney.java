@@ -25,13 +25,17 @@ final class AbuseTraceJourney extends Journey {
         deployPage("caller", "caller");
         JsonNode pod = awaitReplicas(owner(), "caller", 1).getFirst();
         node = pod.at("/spec/nodeName").asText();
-        on(node, "statemesh", "node", "set", "--bandwidth=80M").succeeded();
+        on(node, Shell.statemesh(), "node", "set", "--bandwidth=80M").succeeded();
         try {
-            eventually(() -> assertThat(on(node, "nft", "list", "table", "ip", "statemesh-limits").succeeded()).contains("10000000 bytes/second"));
-            assertThat(exec(owner(), pod, "busybox wget -S -O /dev/null http://" + server + "/ 2>&1").all()).contains("HTTP/1.1");
+            eventually(() -> assertThat(on(node, "nft", "list", "table", "ip", "statemesh-limits")
+                            .succeeded())
+                    .contains("10000000 bytes/second"));
+            assertThat(exec(owner(), pod, "busybox wget -S -O /dev/null http://" + server + "/ 2>&1")
+                            .all())
+                    .contains("HTTP/1.1");
             time = Instant.now();
         } finally {
-            on(node, "statemesh", "node", "set", "--bandwidth=").succeeded();
+            on(node, Shell.statemesh(), "node", "set", "--bandwidth=").succeeded();
         }
         owner().kubectl("delete", "application", "caller").succeeded();
         verify();
@@ -39,20 +43,26 @@ final class AbuseTraceJourney extends Journey {
 
     @Override
     void verify() {
-        JsonNode result = trace(Setup.CONTROL_MACHINE, setup.addressOf(node), "--to=" + server).json();
+        JsonNode result = trace(Setup.CONTROL_MACHINE, setup.addressOf(node), "--to=" + server)
+                .json();
         assertThat(result.path("project").asText()).isEqualTo(customer.name());
         assertThat(result.path("machines").fieldNames()).toIterable().containsExactly(node);
 
         String source = result.findPath("source").asText();
-        eventually(() -> assertThat(trace(node, source).json().path("project").asText()).isEqualTo(customer.name()));
+        eventually(() ->
+                assertThat(trace(node, source).json().path("project").asText()).isEqualTo(customer.name()));
 
-        String other = setup.zone().nodes().stream().filter(each -> !each.equals(node)).findFirst().orElseThrow();
+        String other = setup.zone().nodes().stream()
+                .filter(each -> !each.equals(node))
+                .findFirst()
+                .orElseThrow();
         assertThat(trace(other, source).out()).contains("verdict").doesNotContain(customer.name());
         assertThat(trace(other, source, "--node=" + node).err()).contains("only its own log");
     }
 
     private Shell.Result trace(String machine, String source, String... options) {
-        return on(machine, words(List.of("statemesh", "abuse", "trace", source, time.toString(), "-o", "json"), options));
+        return on(
+                machine, words(List.of(Shell.statemesh(), "abuse", "trace", source, time.toString(), "-o", "json"), options));
     }
 
     private Shell.Result on(String machine, String... command) {

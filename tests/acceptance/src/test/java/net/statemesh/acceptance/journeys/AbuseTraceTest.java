@@ -10,7 +10,10 @@ class AbuseTraceTest {
     void theAdministratorAndOnlyTheNodesOperatorTraceAConnection() {
         try (Setup setup = Setup.startOrBorrow()) {
             setup.awaitAllElected();
-            new AbuseTraceJourney(setup.customer(Capability.ISOLATION).sibling("traced").register()).perform();
+            new AbuseTraceJourney(setup.customer(Capability.ISOLATION)
+                            .sibling("traced")
+                            .register())
+                    .perform();
         }
     }
 }
