@@ -62,7 +62,8 @@ final class AbuseTraceJourney extends Journey {
 
     private Shell.Result trace(String machine, String source, String... options) {
         return on(
-                machine, words(List.of(Shell.statemesh(), "abuse", "trace", source, time.toString(), "-o", "json"), options));
+                machine,
+                words(List.of(Shell.statemesh(), "abuse", "trace", source, time.toString(), "-o", "json"), options));
     }
 
     private Shell.Result on(String machine, String... command) {
