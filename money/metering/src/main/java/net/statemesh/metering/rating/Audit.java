@@ -88,6 +88,7 @@ public final class Audit {
         Set<Long> uncharged = new HashSet<>();
         claimed.forEach(claim -> seconds(claim).forEach(uncharged::add));
         long egressLeft = total(claimed, Claim::zoneBytes);
+        long internetLeft = total(claimed, Claim::internetBytes);
         boolean needsTrafficLines = !first.pod().isEmpty();
         for (Observation observation : history) {
             Allocation allocation = observation.allocation();
@@ -96,13 +97,18 @@ public final class Audit {
             add(allocation, Meter.MEMORY, allocation.size().memoryMib() * charged.length);
             add(allocation, Meter.GPU, allocation.size().gpus() * charged.length);
             add(allocation, Meter.STORAGE, allocation.size().storageMib() * charged.length);
-            long egressBefore = egressLeft;
+            long egressBefore = egressLeft + internetLeft;
             for (Delivery delivery : delivered) {
                 for (long second : charged) {
                     egressLeft = Math.max(0, egressLeft - bytesAt(second, delivery, delivery.bytes()));
                 }
             }
-            add(allocation, Meter.EGRESS, egressBefore - egressLeft);
+            for (Delivery delivery : rows(deliveries, first.project(), first.pod() + Delivery.TO_INTERNET)) {
+                for (long second : charged) {
+                    internetLeft = Math.max(0, internetLeft - bytesAt(second, delivery, delivery.bytes()));
+                }
+            }
+            add(allocation, Meter.EGRESS, egressBefore - egressLeft - internetLeft);
             if (needsTrafficLines && charged.length > 0) {
                 add(allocation, Meter.REGION, total(claimed, Claim::regionBytes));
                 add(allocation, Meter.INTERNET, total(claimed, Claim::internetBytes));

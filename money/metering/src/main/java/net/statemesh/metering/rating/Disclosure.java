@@ -39,6 +39,7 @@ public final class Disclosure {
             for (Observation row : rows) {
                 nodeKeys.add(row.allocation().nodeKey());
                 pods.add(List.of(row.allocation().project(), row.allocation().pod()));
+                pods.add(List.of(row.allocation().project(), row.allocation().pod() + Delivery.TO_INTERNET));
             }
             excerpt(batch, rows).ifPresent(selected::add);
         }

@@ -20,7 +20,7 @@ import net.statemesh.metering.evidence.Observation;
 
 /**
  * Rates a billing period. A second is charged once, and only if the master observed it and the node claimed it. Egress
- * is the smaller of the routers' and the node's counts. Region and internet bytes are the node's counts, and are free.
+ * is the smaller of the zone's and the node's counts. Region and internet bytes are the node's counts, and are free.
  * The result does not depend on the order of the evidence, or on duplicates.
  */
 public final class Rating {
@@ -30,6 +30,7 @@ public final class Rating {
         long zoneBytes;
         long regionBytes;
         long internetBytes;
+        long chargeableInternetBytes;
     }
 
     private record Name(String scope, String name) {}
@@ -79,6 +80,7 @@ public final class Rating {
             claimed.zoneBytes = plus(claimed.zoneBytes, claim, claim.zoneBytes());
             claimed.regionBytes = plus(claimed.regionBytes, claim, claim.regionBytes());
             claimed.internetBytes = plus(claimed.internetBytes, claim, claim.internetBytes());
+            claimed.chargeableInternetBytes = claimed.internetBytes;
         }
         for (Delivery delivery : batch.deliveries()) {
             deliveries
@@ -107,19 +109,23 @@ public final class Rating {
         int count = seconds.cardinality();
         Meter.PRICED.forEach(meter -> add(allocation, meter, allocation.size().size(meter) * count));
         if (count > 0 && !allocation.pod().isEmpty()) {
-            long egress = Math.min(claimed.zoneBytes, delivered(allocation, seconds));
-            add(allocation, Meter.EGRESS, egress);
+            long egress = Math.min(claimed.zoneBytes, delivered(allocation.project(), allocation.pod(), seconds));
+            long forwarded = Math.min(
+                    claimed.chargeableInternetBytes,
+                    delivered(allocation.project(), allocation.pod() + Delivery.TO_INTERNET, seconds));
+            add(allocation, Meter.EGRESS, egress + forwarded);
             add(allocation, Meter.REGION, claimed.regionBytes);
             add(allocation, Meter.INTERNET, claimed.internetBytes);
             claimed.zoneBytes -= egress;
+            claimed.chargeableInternetBytes -= forwarded;
             claimed.regionBytes = 0;
             claimed.internetBytes = 0;
         }
     }
 
-    private long delivered(Allocation allocation, BitSet seconds) {
+    private long delivered(String project, String pod, BitSet seconds) {
         long bytes = 0;
-        for (Delivery delivery : deliveries.getOrDefault(new Name(allocation.project(), allocation.pod()), List.of())) {
+        for (Delivery delivery : deliveries.getOrDefault(new Name(project, pod), List.of())) {
             int start = seconds.nextSetBit(offset(delivery.from()));
             while (start >= 0 && from + start < delivery.to()) {
                 int end = seconds.nextClearBit(start);

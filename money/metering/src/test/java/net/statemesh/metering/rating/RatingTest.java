@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Claim;
+import net.statemesh.metering.evidence.Delivery;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Observation;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,26 @@ class RatingTest {
         }
 
         assertThat(total).isEqualTo(Prices.DEFAULT.hourlyMicros(smallest)).isEqualTo(42);
+    }
+
+    @Test
+    void internetTrafficCostsTheSmallerCountOfTheNodeAndTheGateways() {
+        for (long forwarded : List.of(0L, 700L, 5000L)) {
+            List<Evidence> evidence = List.of(
+                    OBSERVED,
+                    Evidence.signed(KEY, 0, List.of(new Claim("uid", 0, 60, 9000, 0, 1000))),
+                    Evidence.of(
+                            Evidence.ROUTER_PREFIX + "a",
+                            1,
+                            List.of(
+                                    new Delivery("shop", "web-a", 0, 60, 11),
+                                    new Delivery("shop", "web-a" + Delivery.TO_INTERNET, 0, 60, forwarded))));
+
+            assertThat(Rating.rate(0, 3600, 0, evidence))
+                    .isEqualTo(Audit.recompute(0, 3600, 0, Disclosure.forProjects(Set.of("shop"), evidence)))
+                    .extracting(ChargeLine::meter, ChargeLine::quantity)
+                    .contains(tuple(Meter.EGRESS, 11 + Math.min(1000, forwarded)), tuple(Meter.INTERNET, 1000L));
+        }
     }
 
     @Test

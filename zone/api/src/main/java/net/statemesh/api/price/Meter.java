@@ -18,9 +18,9 @@ public enum Meter {
     GPU("GPU-hour", 3600),
     /** MiB-seconds of each volume replica. */
     STORAGE("GiB-hour", 1024L * 3600),
-    /** Bytes that a pod sent to clients through a router. */
+    /** Bytes that a pod sent through a router or an egress gateway. */
     EGRESS("GiB", 1L << 30),
-    /** Bytes that a pod sent directly to the Internet. */
+    /** Bytes that a pod sent to the Internet, as its node counted them. */
     INTERNET("GiB", 1L << 30),
     /** Bytes that a pod sent to other zones of the region. */
     REGION("GiB", 1L << 30);
