@@ -64,6 +64,18 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>mesh</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
+      <artifactId>mesh</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>identity</artifactId>
       <scope>test</scope>
     </dependency>

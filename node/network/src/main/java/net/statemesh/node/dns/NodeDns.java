@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.statemesh.dns.Authority;
 import net.statemesh.dns.ServiceNames;
 import net.statemesh.machine.Ipv4Range;
@@ -29,6 +31,7 @@ public final class NodeDns implements AutoCloseable {
     private final KnownNames names;
     private final PodResolvers resolvers;
     private final Parts parts = new Parts();
+    private final Supplier<Optional<List<String>>> forwarders;
     private final boolean open;
 
     /**
@@ -44,6 +47,18 @@ public final class NodeDns implements AutoCloseable {
 
     /** Starts serving in a zone with the given range. It accepts queries only from that range and from loopback. */
     public NodeDns(String nodeName, String zone, String address, Ipv4Range range, Path stateDirectory) {
+        this(nodeName, zone, address, range, stateDirectory, Optional::empty);
+    }
+
+    /** While {@code forwarders} returns a list, even an empty one, no query goes to the machine's DNS servers. */
+    public NodeDns(
+            String nodeName,
+            String zone,
+            String address,
+            Ipv4Range range,
+            Path stateDirectory,
+            Supplier<Optional<List<String>>> forwarders) {
+        this.forwarders = forwarders;
         names = parts.keep(new KnownNames(stateDirectory.resolve(FILE)));
         resolvers = new PodResolvers(nodeName, address);
         Predicate<String> isOfZone =
@@ -53,10 +68,11 @@ public final class NodeDns implements AutoCloseable {
 
     /** Returns false if the port cannot be bound. {@link #resolver} then returns the node's configuration. */
     private boolean listen(String nodeName, String address, Authority authority, Predicate<String> isOfZone) {
-        Upstream upstream = new Upstream(() -> Resolver.ofNode().servers().stream()
-                .filter(server -> !server.equals(address))
-                .map(server -> new InetSocketAddress(server, DnsServer.PORT))
-                .toList());
+        Upstream upstream = new Upstream(
+                () -> forwarders.get().orElseGet(() -> Resolver.ofNode().servers()).stream()
+                        .filter(server -> !server.equals(address))
+                        .map(server -> new InetSocketAddress(server, DnsServer.PORT))
+                        .toList());
         try {
             parts.keep(DnsServer.open(
                     new InetSocketAddress(InetAddress.getByName(address), DnsServer.PORT),

@@ -38,6 +38,15 @@ public record EgressRules(
         denied = List.copyOf(denied);
     }
 
+    /** Returns the parts of these ranges that are not on the Internet. */
+    public static List<Ipv4Range> internalParts(List<Ipv4Range> ranges) {
+        return ranges.stream()
+                .flatMap(range -> INTERNAL.stream()
+                        .filter(range::overlaps)
+                        .map(internal -> internal.contains(range) ? range : internal))
+                .toList();
+    }
+
     /** The ranges that pods must not reach. No exception opens an address of the machine itself. */
     public Set<Ipv4Range> blocked(HostNetworks host) {
         Set<Ipv4Range> blocked = new HashSet<>(denied);

@@ -3,6 +3,8 @@ package net.statemesh.node.service;
 
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
@@ -23,7 +25,7 @@ public final class ClusterDns implements AutoCloseable {
     /** Serves at the mesh address {@code address}, from its cache on disk until the API server responds. */
     public ClusterDns(
             String zone, ZoneAddresses addresses, Ipv4Range address, Path stateDirectory, Supplier<Config> access) {
-        NodeDns dns = parts.keep(listen(NAME, zone, addresses, address, stateDirectory));
+        NodeDns dns = parts.keep(listen(NAME, zone, addresses, address, stateDirectory, Optional::empty));
         parts.keep(new ApiConnection(NAME, access, (api, _) -> {
             api.followNodes(LostNodes.only(dns.lostNodes()));
             api.followServices(dns.names(true));
@@ -31,10 +33,16 @@ public final class ClusterDns implements AutoCloseable {
     }
 
     /** Kubelets name this server in every pod, so a port that is taken is an error. */
-    static NodeDns listen(String name, String zone, ZoneAddresses addresses, Ipv4Range address, Path stateDirectory) {
+    static NodeDns listen(
+            String name,
+            String zone,
+            ZoneAddresses addresses,
+            Ipv4Range address,
+            Path stateDirectory,
+            Supplier<Optional<List<String>>> forwarders) {
         Preconditions.awaitMeshAddress(address);
-        NodeDns dns =
-                new NodeDns(name, zone, address.toString(), addresses.range(), PrivateFiles.directory(stateDirectory));
+        NodeDns dns = new NodeDns(
+                name, zone, address.toString(), addresses.range(), PrivateFiles.directory(stateDirectory), forwarders);
         if (!dns.isListening()) {
             dns.close();
             throw new StateMeshException(

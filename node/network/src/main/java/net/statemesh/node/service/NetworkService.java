@@ -37,6 +37,8 @@ import net.statemesh.machine.Parts;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.cri.SandboxLink;
 import net.statemesh.node.dns.NodeDns;
+import net.statemesh.node.egress.EgressTunnel;
+import net.statemesh.node.egress.ZoneEgress;
 import net.statemesh.node.event.EventQueue;
 import net.statemesh.node.host.HostFirewall;
 import net.statemesh.node.host.HostNetworks;
@@ -84,6 +86,7 @@ public final class NetworkService implements AutoCloseable {
     private final LocalPods pods = new LocalPods();
     private final PodEvents events = new PodEvents();
     private final AddressAnnouncer announcer = new AddressAnnouncer();
+    private final ZoneEgress egress;
     private final NodeDns dns;
     private final Sandboxes sandboxes;
     private final PodDatapath datapath;
@@ -91,17 +94,19 @@ public final class NetworkService implements AutoCloseable {
     private volatile @Nullable NodeApi currentApi;
     private volatile Object diskUse = Map.of();
 
-    private NetworkService(NetworkConfig config, Parts parts) throws IOException {
+    private NetworkService(NetworkConfig config, Path operatorSettings, Parts parts) throws IOException {
         this.config = config;
         this.parts = parts;
         Path state = config.stateDirectory();
+        egress = parts.keep(new ZoneEgress(config.addresses(), config.egress(), operatorSettings));
         // The port also keeps a second instance from touching the state.
         dns = parts.keep(ClusterDns.listen(
                 config.nodeName(),
                 config.zone(),
                 config.addresses().zone(),
                 config.addresses().address(),
-                state));
+                state,
+                egress::resolvers));
         sandboxes = sandboxes(state);
         // Compiling before the pods are listed would disconnect those that are running.
         Supplier<Optional<Set<String>>> unprotected = () -> pods.isListed() ? Optional.of(Set.of()) : Optional.empty();
@@ -134,10 +139,16 @@ public final class NetworkService implements AutoCloseable {
      * @param access reads the node's current credentials; it may throw while there are none
      */
     public static NetworkService start(NetworkConfig config, Supplier<Config> access) throws IOException {
+        return start(config, access, config.stateDirectory().resolve(OperatorSettings.FILE));
+    }
+
+    public static NetworkService start(NetworkConfig config, Supplier<Config> access, Path operatorSettings)
+            throws IOException {
         Parts parts = new Parts();
         try {
-            NetworkService service = new NetworkService(config, parts);
+            NetworkService service = new NetworkService(config, operatorSettings, parts);
             service.guardHost();
+            service.egress.start(service::podsByAddress, service.events);
             parts.keep(new ApiConnection(config.nodeName(), access, service::subscribe));
             service.serveCni();
             service.serveStatus();
@@ -159,6 +170,7 @@ public final class NetworkService implements AutoCloseable {
         PinFolder.unmount(stateDirectory.resolve(PINS));
         IptablesExceptions.remove(podRange);
         TrafficLimits.remove();
+        EgressTunnel.remove();
         HostFirewall.remove();
     }
 
@@ -220,6 +232,18 @@ public final class NetworkService implements AutoCloseable {
         }
     }
 
+    private Optional<Map<Ipv4Range, Optional<Pod>>> podsByAddress() {
+        if (!pods.isListed()) {
+            return Optional.empty();
+        }
+        return Optional.of(sandboxes
+                .live()
+                .collect(Collectors.toMap(
+                        each -> Ipv4Range.of(each.link().address()),
+                        each -> pods.find(each.podUid()),
+                        (_, newer) -> newer)));
+    }
+
     private void guardHost() throws IOException {
         HostFirewall firewall = new HostFirewall(config.addresses());
         firewall.install();
@@ -241,7 +265,10 @@ public final class NetworkService implements AutoCloseable {
         currentApi = api;
         events.sendTo(connection.keep(new EventQueue(api, config.nodeName(), Clock.systemUTC())));
         api.followPods(pods.listener(datapath::refresh));
-        api.followPolicies(datapath);
+        api.followPolicies((policies, namespaces) -> {
+            egress.follow(namespaces);
+            datapath.policies(policies, namespaces);
+        });
         api.followNodes(LostNodes.only(all -> {
             dns.lostNodes().nodes(all);
             datapath.nodes(all);
@@ -265,11 +292,14 @@ public final class NetworkService implements AutoCloseable {
 
     private void protect(String sandboxId, String podUid, SandboxLink link) {
         boolean known = Preconditions.holdsWithin(
-                POD_TIMEOUT, () -> datapath.isSynced() && pods.find(podUid).isPresent());
+                POD_TIMEOUT,
+                () -> datapath.isSynced()
+                        && pods.find(podUid).filter(egress::knowsProjectOf).isPresent());
         Optional<Pod> pod = pods.find(podUid);
         if (!known || pod.isEmpty()) {
-            String why =
-                    datapath.isSynced() ? "no pod with the UID '" + podUid + "' is bound to this node." : NOT_SYNCED;
+            String why = datapath.isSynced() && pod.isEmpty()
+                    ? "no pod with the UID '" + podUid + "' is bound to this node."
+                    : NOT_SYNCED;
             throw new StateMeshException(NodeErrors.NETWORK, why, List.of(), List.of());
         }
         NodeApi api = Objects.requireNonNull(currentApi);
@@ -278,6 +308,7 @@ public final class NetworkService implements AutoCloseable {
         datapath.protect(podUid, link);
         sandboxes.add(new Sandboxes.Sandbox(sandboxId, podUid, link));
         assignProjects();
+        egress.protectSandboxes();
         announcer.announce(api, pod.get(), link.address());
     }
 

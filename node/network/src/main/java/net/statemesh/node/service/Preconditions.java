@@ -12,14 +12,14 @@ import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.NodeErrors;
 
 /** Bounded waits for what other processes provide. */
-final class Preconditions {
+public final class Preconditions {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration MESH_TIMEOUT = Duration.ofSeconds(60);
 
     private Preconditions() {}
 
     /** The mesh may start after this process. */
-    static void awaitMeshAddress(Ipv4Range address) {
+    public static void awaitMeshAddress(Ipv4Range address) {
         if (!holdsWithin(MESH_TIMEOUT, () -> isLocal(address))) {
             throw new StateMeshException(
                     NodeErrors.NETWORK, "no interface has the mesh address " + address + ".", "statemesh mesh status");

@@ -36,6 +36,7 @@ final class TestApi implements AutoCloseable {
 
     private final Parts parts = new Parts();
     private final Path folder;
+    private final int port;
     private final CertificateAuthority ca =
             CertificateAuthority.create("test", List.of(), VALID, Clock.systemUTC(), new SecureRandom());
 
@@ -61,9 +62,14 @@ final class TestApi implements AutoCloseable {
         client = parts.keep(new KubernetesClientBuilder()
                 .withConfig(access(folder, "admin", server.port()))
                 .build());
-        parts.keep(Sockets.serve(node, RELAY_PORT, from -> {
+        port = server.port();
+        relayFrom(node);
+    }
+
+    void relayFrom(NetworkNamespace machine) {
+        parts.keep(Sockets.serve(machine, RELAY_PORT, from -> {
             if (acceptsNode) {
-                try (Socket to = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+                try (Socket to = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     Sockets.handle(to, _ -> from.getInputStream().transferTo(to.getOutputStream()));
                     to.getInputStream().transferTo(from.getOutputStream());
                 }

@@ -14,6 +14,7 @@ import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.machine.RegionTraffic;
+import net.statemesh.node.egress.EgressTunnel;
 
 /** A machine of the zone's owner that runs only a router and a gateway. It enrolls as a node does. */
 public record EdgeMachine(NodePaths paths, NodeFolder.State state, EdgeProfile profile) {
@@ -52,9 +53,10 @@ public record EdgeMachine(NodePaths paths, NodeFolder.State state, EdgeProfile p
         return Optional.empty();
     }
 
-    /** Removes the gateway's interface, which outlives its service. */
+    /** Removes the interfaces of the gateways, which outlive their services. */
     public static void removeTunnel() throws IOException {
         Tunnel.remove(RegionTraffic.INTERFACE_PREFIX);
+        EgressTunnel.remove();
     }
 
     Path home(String component) {

@@ -125,7 +125,8 @@ final class EdgeProgram implements Program {
         /** A removed machine reaches no replica, so it must not attract clients or other zones. */
         private void retire() throws IOException {
             for (Service service : services.installed()) {
-                if (Set.of(IngressProgram.NAME, EdgeGateway.NAME).contains(service.name())) {
+                if (Set.of(IngressProgram.NAME, EdgeGateway.NAME, EgressProgram.NAME)
+                        .contains(service.name())) {
                     services.remove(service.name());
                     EdgeMachine.removeTunnel();
                 }

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.client.KeyFile;
@@ -19,11 +20,13 @@ import net.statemesh.datapath.kernel.Traffic;
 import net.statemesh.ingress.Router;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
+import net.statemesh.metering.evidence.Delivery;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.metering.node.SentBytes;
 import net.statemesh.metering.zone.Billable;
 import net.statemesh.metering.zone.RouterMeter;
 import net.statemesh.metering.zone.ZoneObserver;
+import net.statemesh.node.egress.EgressGateway;
 import net.statemesh.node.usage.NodeUsage;
 import net.statemesh.zone.Master;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,12 @@ final class Meters {
                 "router-meter",
                 API_FAILURES,
                 new RouterMeter(router.api(), router::takeDeliveredBytes, InstantSource.system()));
+    }
+
+    static Daemon inGateway(KubernetesClient client, EgressGateway gateway) {
+        Supplier<Map<String, Long>> forwarded = () -> gateway.takeForwardedBytes().entrySet().stream()
+                .collect(Collectors.toMap(pod -> pod.getKey() + Delivery.TO_INTERNET, Map.Entry::getValue));
+        return Daemon.start("egress-meter", API_FAILURES, new RouterMeter(client, forwarded, InstantSource.system()));
     }
 
     private static Optional<PriceList> prices(NodeUsage usage) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.daemon.Daemon;
+import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
@@ -83,7 +85,10 @@ public final class NetworkProgram implements Program {
     }
 
     private static NetworkService start(NetworkConfig config, RoleOptions options) throws IOException {
-        NetworkService service = NetworkService.start(config, () -> KubeconfigAccess.of(options));
+        NetworkService service = NetworkService.start(
+                config,
+                () -> KubeconfigAccess.of(options),
+                options.file("--kubeconfig").resolveSibling(OperatorSettings.FILE));
         service.reportDiskUse(pods -> DiskUse.measure(pods, ContainerdPaths.SOCKET, NodePaths.MACHINE.kubelet()));
         return service;
     }
@@ -92,6 +97,9 @@ public final class NetworkProgram implements Program {
         NetworkConfig config = NetworkOptions.config(options);
         try (RoleLife life = new RoleLife();
                 NetworkService service = start(config, options);
+                Daemon _ = ContainerdProgram.firewall(
+                                new NodeFolder(options.file("--kubeconfig").resolveSibling("")), config.egress())
+                        .keepCurrent();
                 NodeMeter _ = options.text("--node-key") == null
                         ? null
                         : Meters.onNode(

@@ -64,6 +64,7 @@ public final class Programs {
             new NodeShutdownProgram(),
             new EdgeProgram(),
             new ShieldProgram(),
+            new EgressProgram(),
             new NetworkProgram(),
             new ClusterDnsProgram(),
             new HostSupervisorProgram(),

@@ -26,6 +26,7 @@ import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.Mesh;
+import net.statemesh.node.egress.EgressTunnel;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -163,6 +164,7 @@ public final class ZoneControlCommands {
                     peers.plane().removeServices();
                     Mesh.remove();
                     EtcdFirewall.remove();
+                    EgressTunnel.remove();
                     Tunnel.remove(RegionTraffic.INTERFACE_PREFIX);
                     Path aside = Files.move(
                             folder.root(),

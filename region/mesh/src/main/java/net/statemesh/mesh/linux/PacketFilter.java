@@ -7,6 +7,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.machine.EgressTraffic;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.RegionTraffic;
 import net.statemesh.mesh.path.Link;
@@ -40,7 +41,10 @@ public final class PacketFilter {
                 <relaying>
                 # The region service filters the traffic to other zones.
                     iifname $mesh oifname $region accept
-                    # Members accept any source address from the gateway.
+                    # The egress gateway marks the packets that it has checked.
+                iifname $egress meta mark $admitted accept
+                oifname $egress meta mark $admitted accept
+                # Members accept any source address from the gateway.
                     oifname $mesh iifname != $region ip saddr != $zone drop
                     # Members must not use this machine as a gateway to its network.
                 iifname $mesh ip daddr != $own drop
@@ -67,7 +71,7 @@ public final class PacketFilter {
     /** Returns the script that {@link #install} runs. */
     public static String ruleset(Topology topology) {
         MeshConfig config = topology.config();
-        StringBuilder script = new StringBuilder();
+        StringBuilder script = new StringBuilder("define admitted = " + EgressTraffic.MARK + "\n");
         Map.of(
                         "mesh",
                         "\"" + Link.PREFIX + "*\"",
@@ -75,6 +79,8 @@ public final class PacketFilter {
                         "\"" + Link.device(Link.RELAY_SLOT) + "\"",
                         "region",
                         "\"" + RegionTraffic.INTERFACE_PREFIX + "*\"",
+                        "egress",
+                        "\"" + EgressTraffic.INTERFACE + "\"",
                         "address",
                         config.address(),
                         "zone",
@@ -90,7 +96,10 @@ public final class PacketFilter {
                 .forEach((name, value) -> script.append("define " + name + " = " + value + "\n"));
         String rules = RULES.replace("<relaying>", topology.isRelay() ? "iifname $relay oifname $relay accept" : "")
                 .replace(
-                        "<demand>", topology.probesOnDemand() ? "oifname $mesh update @destinations { ip daddr }" : "");
+                        "<demand>",
+                        topology.probesOnDemand()
+                                ? "oifname $mesh ip daddr $zone update @destinations { ip daddr }"
+                                : "");
         return script + "add table " + TABLE + "\nflush table " + TABLE + "\n" + rules;
     }
 

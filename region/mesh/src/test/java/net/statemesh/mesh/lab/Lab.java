@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.mesh.Mesh;
 import net.statemesh.mesh.membership.Endpoint;
@@ -62,20 +64,31 @@ public final class Lab implements AutoCloseable {
 
     public Member control(String name) throws IOException, InterruptedException {
         controls.add(new Endpoint(internet.address(hosts + 1), Mesh.DEFAULT_PORT));
-        return member(name, internet, controls.getLast());
+        return member(name, internet, controls.getLast(), grant -> grant);
     }
 
     /** The node is told only of the first control machine. */
     public Member node(String name, Segment segment) throws IOException, InterruptedException {
-        return member(name, segment, null);
+        return member(name, segment, null, grant -> grant);
     }
 
-    private Member member(String name, Segment segment, Endpoint endpoint) throws IOException, InterruptedException {
+    public Member node(String name, Segment segment, Ipv4Range address, Ipv4Range pods)
+            throws IOException, InterruptedException {
+        return member(
+                name,
+                segment,
+                null,
+                grant -> new Grant(grant.id(), name, "", grant.wireGuardKey(), address, pods, grant.role(), null));
+    }
+
+    private Member member(String name, Segment segment, Endpoint endpoint, UnaryOperator<Grant> change)
+            throws IOException, InterruptedException {
         int host = ++hosts;
         MeshFolder files = new MeshFolder(folder.resolve(name));
-        Grant grant = endpoint == null
-                ? Grants.node(name, host, files.ensureKey())
-                : Grants.control(name, host, files.ensureKey(), endpoint);
+        Grant grant = change.apply(
+                endpoint == null
+                        ? Grants.node(name, host, files.ensureKey())
+                        : Grants.control(name, host, files.ensureKey(), endpoint));
         files.configure(Grants.config(grant, grants.signingKey().zoneKey(), controls.subList(0, 1)));
         grants.add(grant);
         Member member = parts.keep(new Member(grant, files, grants, segment, host));

@@ -38,6 +38,11 @@ public final class Machine implements AutoCloseable {
         }
     }
 
+    /** Returns the path at which this JVM finds a file of the machine. */
+    public Path file(String absolute) {
+        return Path.of("/proc/" + holder.pid() + "/root" + absolute);
+    }
+
     /** Runs a script that must succeed, and returns its output. */
     public String sh(String script) throws IOException, InterruptedException {
         return checked(inside(List.of("sh", "-ec", script)));

@@ -108,6 +108,11 @@ public record ZoneAddresses(Ipv4Range range) {
         return new Ipv4Range(range.first() + size(machines()) + index * POD_ADDRESSES, POD_PREFIX);
     }
 
+    /** The address of the node that has this pod range. */
+    public Ipv4Range nodeAddressOf(Ipv4Range pods) {
+        return nodeAddress((pods.first() - podRange(0).first()) / POD_ADDRESSES);
+    }
+
     /** Whether this is the pod range of some node. */
     public boolean isPodRange(Ipv4Range pods) {
         return pods.prefix() == POD_PREFIX

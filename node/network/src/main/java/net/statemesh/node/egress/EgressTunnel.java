@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package net.statemesh.node.egress;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.machine.EgressTraffic;
+import net.statemesh.machine.Ipv4Range;
+import net.statemesh.machine.SystemProgram;
+
+/**
+ * The interface and the nftables table of either end. WireGuard accepts Internet addresses from only one peer, so
+ * packets cross the mesh inside VXLAN-GPE, which reaches every gateway on every path.
+ */
+public final class EgressTunnel {
+    static final int PORT = 21_837;
+
+    /** The family includes IPv6, on which the kernel also opens the port. */
+    static final String TABLE = "inet statemesh-egress";
+
+    private static final String DEVICE = EgressTraffic.INTERFACE;
+    private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
+    private static final int MTU_BYTES = 1360;
+    private static final int MAX_OUTPUT_BYTES = 64 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private EgressTunnel() {}
+
+    /** Replaces the rules, and then opens the port that they guard. Named sets keep their elements. */
+    static void install(ZoneAddresses zone, Ipv4Range address, String chains) throws IOException {
+        run("nft -f -", """
+                define tunnel = "%s"
+                define port = %s
+                define zone = %s
+                define control = %s
+                define address = %s
+                define admitted = %s
+                add table %7$s
+                flush table %7$s
+                table %7$s {
+                %8$s}
+                """.formatted(
+                        DEVICE, PORT, zone.range(), zone.control(), address, EgressTraffic.MARK, TABLE, chains));
+        if (!exists()) {
+            run("ip link add %s type vxlan external gpe dstport %s".formatted(DEVICE, PORT), "");
+        }
+        // Loose source validation needs an interface with an address.
+        Files.writeString(SETTINGS.resolve(DEVICE).resolve("rp_filter"), "2");
+        Files.writeString(SETTINGS.resolve(DEVICE).resolve("forwarding"), "1");
+        run(
+                "ip -batch -",
+                "address replace %1$s dev %2$s\nlink set %2$s mtu %3$s up\n".formatted(address, DEVICE, MTU_BYTES));
+    }
+
+    static boolean exists() {
+        return Files.exists(SETTINGS.resolve(DEVICE));
+    }
+
+    /** A reload of the machine's firewall deletes the table. */
+    static boolean isIntact() {
+        try {
+            return exists() && run("nft list chain " + TABLE + " to_host", "").contains("drop");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static boolean machineIsRouter() throws IOException {
+        return !Files.readAllLines(SETTINGS.resolve("all/forwarding")).contains("0");
+    }
+
+    /** Leaves the global setting alone, so that it still shows whether the administrator wants a router. */
+    static void forwardReplies(boolean enabled) throws IOException {
+        if (machineIsRouter()) {
+            return;
+        }
+        try (Stream<Path> links = Files.list(SETTINGS)) {
+            for (Path link : links.toList()) {
+                if (!link.getFileName().toString().matches("all|default|lo|smesh.*|smregion.*")) {
+                    Files.writeString(link.resolve("forwarding"), enabled ? "1" : "0");
+                }
+            }
+        }
+    }
+
+    /** Removes what a node or a gateway has left in the kernel. It can be repeated. */
+    public static void remove() throws IOException {
+        PolicyRoutes.NONE.replace(PolicyRoutes.read());
+        if (exists()) {
+            forwardReplies(false);
+            run("ip link delete " + DEVICE, "");
+        }
+        run("nft -f -", "add table " + TABLE + "\ndelete table " + TABLE + "\n");
+    }
+
+    /** Puts a set into a rule. An empty set, which nft rejects, matches nothing and so needs no rule. */
+    static String rule(String template, Stream<?> elements) {
+        String listed = elements.map(Object::toString).distinct().sorted().collect(Collectors.joining(", "));
+        return listed.isEmpty() ? "" : template.replace("{}", "{ " + listed + " }");
+    }
+
+    /** Omits ranges that lie within others, because nft rejects overlaps. */
+    static Stream<Ipv4Range> disjoint(Collection<Ipv4Range> ranges) {
+        return ranges.stream()
+                .filter(range -> ranges.stream().noneMatch(other -> !other.equals(range) && other.contains(range)));
+    }
+
+    static String run(String command, String input) throws IOException {
+        try {
+            SystemProgram.Result result = SystemProgram.of(new ProcessBuilder(command.split(" ", -1)))
+                    .input(input)
+                    .limit(TIMEOUT)
+                    .keep(MAX_OUTPUT_BYTES)
+                    .run();
+            if (!result.succeeded()) {
+                throw new IOException(
+                        "'" + command + "' failed: " + result.errors().strip());
+            }
+            return result.output();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("'" + command + "' was interrupted", e);
+        }
+    }
+}
