@@ -86,6 +86,12 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>network</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>gateway</artifactId>
     </dependency>
     <dependency>
