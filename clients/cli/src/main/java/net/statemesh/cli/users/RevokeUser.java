@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.users;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
@@ -14,15 +17,29 @@ import net.statemesh.cli.text.Nearest;
 import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code users revoke}. The user's projects and their workloads stay. */
 @Command(mixinStandardHelpOptions = true)
 public final class RevokeUser implements Callable<Integer> {
+    private enum Extent {
+        CREATED,
+        ALL,
+        NONE
+    }
+
     private final Session session;
 
     @Parameters(paramLabel = "NAME", description = "Name of the user.")
     private String name = "";
+
+    @Option(
+            names = "--tokens",
+            paramLabel = "WHICH",
+            description =
+                    "Deploy tokens and service account tokens to revoke: created (by the user; default), all (in the user's projects) or none.")
+    private Extent tokens = Extent.CREATED;
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -36,8 +53,10 @@ public final class RevokeUser implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Users users = new Users(api);
             name = UserNames.canonical(name);
-            // A mistyped name must not look like a successful revocation.
-            Users.User user = users.find(name)
+            Optional<Users.User> existing = users.find(name);
+            // A mistyped name must not look like a successful revocation, but an interrupted one can be repeated.
+            Users.User user = existing.or(
+                            () -> accounts(api).stream().findAny().map(_ -> new Users.User(name, List.of(), "", "")))
                     .orElseThrow(() -> new StateMeshException(
                             ClientErrors.NOT_FOUND,
                             "There is no user '" + name + "'.",
@@ -45,17 +64,18 @@ public final class RevokeUser implements Callable<Integer> {
                                     name,
                                     users.all().stream().map(Users.User::name).toList()),
                             List.of("statemesh users list")));
-            boolean blocked = users.revoke(name);
+            boolean blocked = existing.isPresent() && users.revoke(name);
             session.console().done("revoked  user " + name);
             if (blocked) {
                 session.console()
                         .progress(
                                 "  The user cannot sign in again while the list 'blocked' of statemesh users settings has the name.");
             }
+            revokeTokens(api);
             for (String project : user.projects()) {
                 session.console()
                         .progress("  Project " + project
-                                + " keeps running, and its deploy tokens stay valid: statemesh tokens list --project "
+                                + " keeps running, with its members and Secrets. To review its remaining tokens, run: statemesh tokens list --project "
                                 + project);
             }
             if (output.format().isDocument()) {
@@ -63,5 +83,20 @@ public final class RevokeUser implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private List<JsonNode> accounts(ApiClient api) {
+        return tokens == Extent.NONE || !Hostnames.isDnsLabel(name)
+                ? List.of()
+                : new CreatedAccounts(api, name).find(tokens == Extent.ALL);
+    }
+
+    private void revokeTokens(ApiClient api) {
+        List<JsonNode> accounts = accounts(api);
+        CreatedAccounts created = new CreatedAccounts(api, name);
+        accounts.forEach(account -> session.console().done("revoked  " + created.revoke(account)));
+        if (!accounts.stream().allMatch(CreatedAccounts::isDeployToken)) {
+            session.console().progress("  Restart the pods that call the API with these service accounts.");
+        }
     }
 }

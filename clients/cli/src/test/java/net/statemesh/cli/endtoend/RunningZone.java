@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.client.ClientTls;
@@ -26,7 +27,9 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
+import net.statemesh.kube.embedded.authz.Audit;
 import net.statemesh.kube.embedded.authz.NodeLabels;
+import net.statemesh.kube.embedded.crud.AuthorStamp;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
@@ -58,17 +61,20 @@ final class RunningZone implements AutoCloseable {
                 Usage.SERVER,
                 new AlternativeNames(List.of("localhost"), List.of(InetAddress.getLoopbackAddress())));
         issue("kubelet-client", new Subject("statemesh:api-server"), Usage.CLIENT, AlternativeNames.NONE);
-        server = ApiServer.start(new ApiServerConfig(
-                        folder.resolve("data"),
-                        List.of("127.0.0.1:0"),
-                        folder.resolve("server.crt"),
-                        folder.resolve("server.key"),
-                        folder.resolve("ca.crt"),
-                        folder.resolve("kubelet-client.crt"),
-                        folder.resolve("kubelet-client.key"),
-                        folder.resolve("ca.crt"),
-                        new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
-                .withServiceAddresses(Ipv4Range.of("10.64.192.0/18")));
+        server = ApiServer.start(
+                new ApiServerConfig(
+                                folder.resolve("data"),
+                                List.of("127.0.0.1:0"),
+                                folder.resolve("server.crt"),
+                                folder.resolve("server.key"),
+                                folder.resolve("ca.crt"),
+                                folder.resolve("kubelet-client.crt"),
+                                folder.resolve("kubelet-client.key"),
+                                folder.resolve("ca.crt"),
+                                new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
+                        .withServiceAddresses(Ipv4Range.of("10.64.192.0/18")),
+                Audit.NONE,
+                List.of(new AuthorStamp("serviceaccounts", Annotations.AUTHOR, List.of(), List.of())));
         issue(
                 "router",
                 new Subject("router"),

@@ -99,7 +99,8 @@ final class EmbeddedApi {
                 Annotations.AUTHOR,
                 List.of("replicas", "stopped"),
                 List.of(MasterAssembly.USER));
-        return ApiServer.start(config, new EmbeddedAuditLog(state, Clock.systemUTC()), List.of(authors));
+        AuthorStamp creators = new AuthorStamp("serviceaccounts", Annotations.AUTHOR, List.of(), List.of());
+        return ApiServer.start(config, new EmbeddedAuditLog(state, Clock.systemUTC()), List.of(authors, creators));
     }
 
     /** @param manifests the objects that the zone's components need */

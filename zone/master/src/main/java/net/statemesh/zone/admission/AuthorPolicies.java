@@ -8,12 +8,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBuilder;
 import java.util.List;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.access.UserNames;
 
-/** Protects the annotations from which the master takes the author of a release. */
+/** Protects the annotations that name the author of a release and the creator of a service account. */
 final class AuthorPolicies {
     private static final String NAME = "statemesh-authors";
     private static final String USER = "request.userInfo.username";
@@ -26,25 +27,36 @@ final class AuthorPolicies {
 
     /** Sets the author as the embedded API server does. It needs the MutatingAdmissionPolicy API. */
     static List<HasMetadata> recording() {
+        String hasCreator = "oldObject == null ? !" + USER + ".startsWith('system:serviceaccount:kube-system:') : "
+                + Cel.annotation("oldObject", Annotations.AUTHOR) + " != ''";
+        return Stream.of(
+                        recording(NAME, ApiGroup.GROUP, "applications", "!" + Cel.IS_MASTER, CREATES_RELEASE),
+                        recording("statemesh-account-authors", "", "serviceaccounts", hasCreator, "oldObject == null"))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<HasMetadata> recording(
+            String name, String group, String resource, String applies, String isAuthor) {
         String patch = """
                 (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}])
                   + [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey('%s'),
-                    value: %s || variables.previous == '' ? %s : variables.previous}]""".formatted(Annotations.AUTHOR, CREATES_RELEASE, USER);
+                    value: %s || variables.previous == '' ? %s : variables.previous}]""".formatted(Annotations.AUTHOR, isAuthor, USER);
         return List.of(
                 new MutatingAdmissionPolicyBuilder()
-                        .withMetadata(ObjectMetadata.named(NAME))
+                        .withMetadata(ObjectMetadata.named(name))
                         .withNewSpec()
                         .withFailurePolicy("Fail")
                         .withReinvocationPolicy("IfNeeded")
                         .withNewMatchConstraints()
                         .addNewResourceRule()
-                        .withApiGroups(ApiGroup.GROUP)
+                        .withApiGroups(group)
                         .withApiVersions("*")
-                        .withResources("applications")
+                        .withResources(resource)
                         .withOperations(CREATE, UPDATE)
                         .endResourceRule()
                         .endMatchConstraints()
-                        .addNewMatchCondition("!" + Cel.IS_MASTER, "not-master")
+                        .addNewMatchCondition(applies, "applies")
                         .addNewVariable(Cel.annotation("oldObject", Annotations.AUTHOR), "previous")
                         .addNewMutation()
                         .withPatchType("JSONPatch")
@@ -53,9 +65,9 @@ final class AuthorPolicies {
                         .endSpec()
                         .build(),
                 new MutatingAdmissionPolicyBindingBuilder()
-                        .withMetadata(ObjectMetadata.named(NAME))
+                        .withMetadata(ObjectMetadata.named(name))
                         .withNewSpec()
-                        .withPolicyName(NAME)
+                        .withPolicyName(name)
                         .endSpec()
                         .build());
     }
