@@ -13,6 +13,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.ProjectIsolation;
 import net.statemesh.api.project.ProjectSpec;
@@ -22,6 +23,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.ZoneContext;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.Schema;
@@ -88,6 +90,12 @@ public final class CreateProject implements Callable<Integer> {
     @Option(names = "--new", description = "Fail if the project already exists.")
     private boolean onlyNew;
 
+    @Option(
+            names = "--reuse-name",
+            description =
+                    "Accept the name of another owner's deleted project, and with it that project's cached images.")
+    private boolean reuseName;
+
     @Option(names = "--use", description = "Make it the current project.")
     private boolean use;
 
@@ -122,6 +130,11 @@ public final class CreateProject implements Callable<Integer> {
             }
             Optional<JsonNode> before = api.find(ApiPaths.project(name));
             boolean there = before.isPresent();
+            if (reuseName) {
+                manifest.withObject("/metadata/annotations").put(DeletedProjects.REUSE, "true");
+            } else if (!there) {
+                Projects.requireNotRetired(api, name, owner);
+            }
             JsonNode written = there && !onlyNew
                     ? api.mergePatch(ApiPaths.project(name), Json.object().set("spec", manifest.get("spec")))
                     : api.create(ApiPaths.projects(), manifest);

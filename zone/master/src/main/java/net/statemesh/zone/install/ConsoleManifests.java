@@ -8,9 +8,11 @@ import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.project.DeletedProjects;
 
 /** The console's permissions, and its pod on an existing cluster. */
 public final class ConsoleManifests {
@@ -35,6 +37,11 @@ public final class ConsoleManifests {
                         // The zone's public capacity.
                         Roles.rule("", List.of("nodes", "pods"), List.of("list"))),
                 Roles.clusterBinding(NAME, console),
+                Roles.role(
+                        SystemNames.NAMESPACE,
+                        NAME,
+                        Roles.named(Roles.rule("", "configmaps", "get"), DeletedProjects.CONFIG_MAP)),
+                Roles.roleBinding(SystemNames.NAMESPACE, NAME, console),
                 Roles.role(
                         UserNames.NAMESPACE,
                         NAME,

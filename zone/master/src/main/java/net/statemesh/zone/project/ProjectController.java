@@ -42,6 +42,7 @@ public final class ProjectController implements AutoCloseable {
     private final ProjectObjectWriter objectWriter;
     private final ProjectAccess access;
     private final ProjectRemoval removal;
+    private final RetiredNames names;
     private final String actor;
     private final Clock clock;
     private final Workers<String> workers;
@@ -60,6 +61,7 @@ public final class ProjectController implements AutoCloseable {
         this.objectWriter = new ProjectObjectWriter(client, cache);
         this.access = new ProjectAccess(client, cache, objectWriter, queue::add);
         this.removal = new ProjectRemoval(client, cache, pods);
+        this.names = new RetiredNames(client, cache);
         this.actor = actor;
         this.clock = clock;
         this.workers = Workers.start("project", WORKERS, queue, this::reconcile);
@@ -83,6 +85,8 @@ public final class ProjectController implements AutoCloseable {
             writeFinalizers(project, true);
         } else if (isForeignNamespace(cache.namespaces().getIndexer().getByKey(name), name)) {
             writeStatus(project, summary.namespaceTaken());
+        } else if (names.refuses(project)) {
+            writeStatus(project, summary.nameRetired());
         } else {
             ProjectObjects objects = new ProjectObjects(project, access.members(name));
             objectWriter.build(objects);
@@ -108,6 +112,9 @@ public final class ProjectController implements AutoCloseable {
         }
         String name = project.getMetadata().getName();
         boolean ours = !isForeignNamespace(cache.namespaces().getIndexer().getByKey(name), name);
+        if (ours) {
+            names.retire(project);
+        }
         String left = ours ? removal.nextStep(name) : "";
         if (left.isEmpty()) {
             access.remove(new ProjectObjects(project));

@@ -9,6 +9,7 @@ import java.util.Objects;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
+import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectPhase;
 import net.statemesh.api.project.ProjectStatus;
@@ -57,6 +58,16 @@ public final class ProjectSummary {
                 Reason.NAMESPACE_TAKEN,
                 "a namespace '" + project.getMetadata().getName()
                         + "' exists that belongs to no project: choose another name, or delete that namespace");
+    }
+
+    public ProjectStatus nameRetired() {
+        return status(
+                ProjectPhase.FAILED,
+                null,
+                false,
+                Reason.NAME_RETIRED,
+                "a deleted project of another owner had this name: choose another name, or set the annotation "
+                        + DeletedProjects.REUSE + "=true");
     }
 
     /** Returns the status during deletion, with a message about what remains. */
