@@ -21,7 +21,14 @@ export interface Zone {
 
 type Limits = { cpu?: string; memory?: string; storage?: string; images?: string; applications?: number };
 
-export interface Project extends Resource<{ displayName?: string; owner?: string; quota?: Limits }, { phase: string; usage: Limits }> {
+interface ProjectSpec {
+  displayName?: string;
+  owner?: string;
+  quota?: Limits;
+  suspension?: { reason: string };
+}
+
+export interface Project extends Resource<ProjectSpec, { phase: string; usage: Limits }> {
   role: "administrator" | "owner" | "developer" | "viewer";
 }
 

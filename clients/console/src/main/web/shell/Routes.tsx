@@ -23,7 +23,7 @@ import { Projects } from "../pages/projects/Projects";
 import { Buckets } from "../pages/storage/Buckets";
 import { FileSystems } from "../pages/storage/FileSystems";
 import { Volumes } from "../pages/storage/Volumes";
-import { Loaded } from "../ui/feedback";
+import { Loaded, Notice } from "../ui/feedback";
 import type { Remote } from "../ui/hooks";
 import { NotFound } from "../ui/NotFound";
 import { type Scope, scopeOf } from "./scope";
@@ -54,7 +54,19 @@ export function Routes({ place, zone, session, projects }: Props) {
     <Loaded from={projects}>
       {({ items }) => {
         const project = items.find(({ metadata }) => metadata.name === first);
-        return project ? <ProjectRoutes scope={scopeOf(project, zone)} path={place.path.slice(2)} /> : <NotFound what="project" />;
+        if (!project) return <NotFound what="project" />;
+        const suspension = project.spec?.suspension;
+        return (
+          <>
+            {suspension && (
+              <Notice tone="bad">
+                <strong>The zone's administrator has suspended this project. Its data is kept.</strong>
+                <p>{suspension.reason}</p>
+              </Notice>
+            )}
+            <ProjectRoutes scope={scopeOf(project, zone)} path={place.path.slice(2)} />
+          </>
+        );
       }}
     </Loaded>
   );

@@ -14,7 +14,7 @@ const TONES = {
   good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded",
   busy: "Deploying Pending Starting Stopping RollingOut Certifying Importing Filling Deleting Terminating New FundsArrived",
   warn: "Warning Degraded NotReady Waiting FundsLow PausePending Outranked NoFunds Cordoned TooFewProofs BalanceTooLow RolledBack",
-  bad: "Failed CrashLooping Unavailable OutOfFunds SpendLimitReached Jailed Offline Refused Reverted",
+  bad: "Failed CrashLooping Unavailable Suspended OutOfFunds SpendLimitReached Jailed Offline Refused Reverted",
 };
 
 /** A state as a coloured word. An object that the zone has not looked at yet is pending. */

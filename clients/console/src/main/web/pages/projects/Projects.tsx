@@ -40,7 +40,7 @@ export function Projects({ zone, projects }: { zone: Zone; projects: Remote<{ it
             text={(row) => `${row.metadata.name} ${titleOf(row)}`}
             columns={[
               { title: "Name", cell: (row) => <a href={link("projects", row.metadata.name)}>{titleOf(row)}</a> },
-              { title: "Status", cell: (row) => <Status value={row.status?.phase} /> },
+              { title: "Status", cell: (row) => <Status value={row.spec.suspension ? "Suspended" : row.status?.phase} /> },
               { title: "Your role", kind: "words", cell: (row) => words(row.role) },
               { title: "Applications", kind: "wide number", cell: (row) => row.status?.usage?.applications ?? 0 },
               { title: "CPU", kind: "wide number", cell: (row) => usage(row, "cpu", cores) },

@@ -84,7 +84,7 @@ public final class BillingObjects {
     }
 
     private static List<HasMetadata> permissions() {
-        String[] pauseQuotas = Stream.of(Pause.values()).map(Pause::quota).toArray(String[]::new);
+        String[] pauseQuotas = Pause.ofBilling().stream().map(Pause::quota).toArray(String[]::new);
         List<HasMetadata> all = new ArrayList<>(clusterRole(
                 NAME,
                 List.of(MeteringObjects.BILLING_GROUP),

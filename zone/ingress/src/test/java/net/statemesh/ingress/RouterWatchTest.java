@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -25,6 +26,7 @@ import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.RouterMachines;
 import net.statemesh.api.SystemNames;
@@ -34,6 +36,7 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Identity;
@@ -125,6 +128,22 @@ class RouterWatchTest {
                 pki.resolve("api.key"),
                 pki.resolve("ca.crt"),
                 new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES)));
+    }
+
+    @Test
+    void suspendedProjectHasNoRoutesEvenIfItsReplicaRuns() {
+        deploy();
+        makePod("shop-1", true);
+        awaitStatus(200);
+        var quota = client.resource(new ResourceQuotaBuilder()
+                .withMetadata(ObjectMetadata.named(PROJECT, Pause.SUSPENDED.quota()))
+                .build());
+
+        quota.create();
+        awaitStatus(404);
+
+        quota.delete();
+        awaitStatus(200);
     }
 
     @Test

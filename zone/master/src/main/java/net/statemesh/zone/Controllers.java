@@ -45,6 +45,7 @@ import net.statemesh.zone.node.OtherNodes;
 import net.statemesh.zone.podgroup.PodGroupController;
 import net.statemesh.zone.project.ProjectController;
 import net.statemesh.zone.project.ProjectTriggers;
+import net.statemesh.zone.project.SuspensionController;
 import net.statemesh.zone.queue.WorkQueue;
 import net.statemesh.zone.run.RunController;
 import net.statemesh.zone.service.ServiceController;
@@ -116,6 +117,7 @@ final class Controllers implements AutoCloseable {
         view.triggers().register();
         ProjectTriggers.register(cache, projects);
         parts.keep(new ProjectController(guarded, cache, view.pods(), projects, config.identity(), clock));
+        parts.keep(new SuspensionController(guarded, cache, events));
         parts.keep(new DrainController(guarded, cache, events, owners, clock));
         Seats seats = new Seats();
         NodeSetSource chain = config.chain();

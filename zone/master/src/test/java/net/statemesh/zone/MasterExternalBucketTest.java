@@ -183,6 +183,35 @@ class MasterExternalBucketTest extends MasterFixture {
     }
 
     @Test
+    void suspensionClosesABucketAndKeepsItsKeys() throws IOException {
+        PlayedBucket bucket = bucket().create("{publicRead: true}");
+        BucketStatus status = bucket.awaitReady();
+        URL url = URI.create(status.url() + "/a").toURL();
+        try (S3Client s3 = bucket.s3("default", endpoint)) {
+            put(s3, status.bucketName(), "a");
+
+            zone.suspend(project, true);
+            bucket.awaitReason(Reason.PROJECT_SUSPENDED);
+            // The cluster applies policies asynchronously.
+            await().pollInterval(Duration.ofMillis(250)).untilAsserted(() -> {
+                assertThatThrownBy(url::openStream).hasMessageContaining("403");
+                assertDenied(() -> put(s3, status.bucketName(), "b"));
+                assertDenied(() -> get(s3, status.bucketName(), "a"));
+            });
+            bucket.refresh().awaitReason(Reason.PROJECT_SUSPENDED);
+
+            zone.suspend(project, false);
+            bucket.awaitReady();
+            await().untilAsserted(() -> {
+                put(s3, status.bucketName(), "b");
+                try (InputStream content = url.openStream()) {
+                    assertThat(content).hasContent("content of a");
+                }
+            });
+        }
+    }
+
+    @Test
     void aQuotaOrAWrongKeyIsNamed() {
         PlayedBucket bucket = bucket().create("{quota: 1Gi}");
         assertThat(bucket.awaitReason(Reason.INVALID).message()).contains("cannot enforce quota");

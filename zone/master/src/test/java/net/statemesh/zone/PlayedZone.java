@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,14 @@ public interface PlayedZone {
         project.setSpec(spec);
         admin().resource(project).create();
         TestZone.await().until(() -> project(name).getStatus().phase() == ProjectPhase.READY);
+    }
+
+    default void suspend(String project, boolean suspended) {
+        admin().resource(project(project))
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"suspension\": %s}}"
+                                .formatted(suspended ? "{\"reason\": \"Phishing\"}" : "null"));
     }
 
     /** Replaces the zone's settings. */

@@ -64,6 +64,7 @@ final class BucketWatch {
                 Reason.INVALID,
                 Reason.QUOTA_EXCEEDED,
                 Reason.BEYOND_SPEND_LIMIT,
+                Reason.PROJECT_SUSPENDED,
                 Reason.OUT_OF_FUNDS,
                 Reason.SPEND_LIMIT_REACHED,
                 Reason.BUCKET_DATA_MISSING,

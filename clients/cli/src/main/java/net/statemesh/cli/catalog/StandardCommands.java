@@ -57,7 +57,9 @@ import net.statemesh.cli.projects.DefaultQuota;
 import net.statemesh.cli.projects.DeleteProject;
 import net.statemesh.cli.projects.ListProjects;
 import net.statemesh.cli.projects.PruneImages;
+import net.statemesh.cli.projects.ResumeProject;
 import net.statemesh.cli.projects.ShowUsage;
+import net.statemesh.cli.projects.SuspendProject;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.regions.RegionCommands;
 import net.statemesh.cli.status.ShowStatus;
@@ -115,6 +117,8 @@ public final class StandardCommands implements CommandCatalog {
             leaf("usage", "Show the current project's disk quotas and usage.", ShowUsage::new),
             leaf("prune-images", "Remove the current project's unused images.", PruneImages::new),
             leaf("default-quota", "Show or change the quota of new projects.", DefaultQuota::new),
+            leaf("suspend", "Stop a project's workloads, routes and buckets.", SuspendProject::new),
+            leaf("resume", "Lift the suspension of a project.", ResumeProject::new),
             leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
 
     private static final CommandEntry.Group TOKENS = group(

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
@@ -41,6 +42,11 @@ public final class ListProjects implements Callable<Integer> {
                             output.format(),
                             session.console(),
                             "No projects. The zone administrator creates one with: statemesh projects create NAME --owner USER");
+            projects.stream()
+                    .filter(ListProjects::isSuspended)
+                    .forEach(project -> session.console()
+                            .progress("  ! The zone's administrator has suspended project " + name(project) + ": "
+                                    + text(project, "/spec/suspension/reason", "")));
         }
         return 0;
     }
@@ -50,7 +56,10 @@ public final class ListProjects implements Callable<Integer> {
                 List.of(
                         Column.of("", project -> name(project).equals(current) ? "*" : " "),
                         Column.of("NAME", ListProjects::name),
-                        Column.of("PHASE", project -> text(project, "/status/phase", "Pending")),
+                        Column.of(
+                                "PHASE",
+                                project ->
+                                        isSuspended(project) ? "Suspended" : text(project, "/status/phase", "Pending")),
                         Column.of("PROFILE", project -> text(project, "/spec/profile", "CLOUD")),
                         Column.of("CPU", project -> usage(project, "cpu")),
                         Column.of("MEMORY", project -> usage(project, "memory")),
@@ -67,6 +76,10 @@ public final class ListProjects implements Callable<Integer> {
         return project.at("/metadata/name").asText();
     }
 
+    static boolean isSuspended(JsonNode project) {
+        return project.at("/spec/suspension").isObject();
+    }
+
     static ObjectNode document(JsonNode project) {
         ObjectNode document = Json.object();
         document.put("name", name(project));
@@ -77,6 +90,9 @@ public final class ListProjects implements Callable<Integer> {
         document.set("quota", orEmpty(project.at("/spec/quota")));
         document.set("usage", orEmpty(project.at("/status/usage")));
         document.put("created", text(project, "/metadata/creationTimestamp", ""));
+        Stream.of("isolation", "suspension")
+                .filter(project.path("spec")::has)
+                .forEach(field -> document.set(field, project.path("spec").get(field)));
         return document;
     }
 

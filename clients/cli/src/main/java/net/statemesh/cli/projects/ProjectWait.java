@@ -3,10 +3,12 @@ package net.statemesh.cli.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -34,6 +36,54 @@ final class ProjectWait {
 
     void gone(String name, Duration timeout) {
         await(name, timeout, "gone", project -> project.isEmpty() ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Waits until the nodes have confirmed that the project's pods have stopped. */
+    void suspended(String name, Duration timeout) {
+        Instant deadline = Instant.now().plus(timeout);
+        awaitQuota(name, true, timeout);
+        String pods = "/api/v1/namespaces/" + name + "/pods";
+        for (JsonNode pod : api.list(pods)) {
+            String podName = pod.at("/metadata/name").asText();
+            if (isRunning(pod)
+                    && new ObjectStates(api, pods, podName)
+                            .await(
+                                    Duration.between(Instant.now(), deadline),
+                                    now -> when(
+                                            now.filter(ProjectWait::isRunning).isEmpty()))
+                            .isEmpty()) {
+                throw new StateMeshException(
+                        ProjectErrors.TIMEOUT,
+                        "Project '" + name + "' is suspended, but node '"
+                                + pod.at("/spec/nodeName").asText() + "' has not confirmed that pod '" + podName
+                                + "' has stopped.",
+                        "statemesh status");
+            }
+        }
+    }
+
+    void resumed(String name, Duration timeout) {
+        awaitQuota(name, false, timeout);
+    }
+
+    static String quotas(String project) {
+        return "/api/v1/namespaces/" + project + "/resourcequotas";
+    }
+
+    private void awaitQuota(String name, boolean exists, Duration timeout) {
+        var _ = new ObjectStates(api, quotas(name), Pause.SUSPENDED.quota())
+                .await(timeout, quota -> when(quota.isPresent() == exists))
+                .orElseThrow(() -> timeout(name, timeout, exists ? "suspended" : "resumed", ""));
+    }
+
+    private static boolean isRunning(JsonNode pod) {
+        return pod.path("spec").has("nodeName")
+                && !List.of("Succeeded", "Failed")
+                        .contains(pod.at("/status/phase").asText());
+    }
+
+    private static Optional<Boolean> when(boolean holds) {
+        return holds ? Optional.of(true) : Optional.empty();
     }
 
     private <T> T await(String name, Duration timeout, String wanted, Function<Optional<JsonNode>, Optional<T>> judge) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,13 +20,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.machine.AtomicFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +97,74 @@ class UserCommandsTest extends EndToEndFixture {
                 .contains("logged out", "STATEMESH_TOKEN is still set");
         assertThat(user("logout").err()).contains("not logged in").doesNotContain("STATEMESH_TOKEN");
         assertThat(user("apps", "list").err()).contains("No zone is chosen");
+    }
+
+    @Test
+    void revocationEndsTheTokensThatTheUserCreated() {
+        ok(login(add("ivy", "garden")));
+        Map<String, String> hers = Map.of("STATEMESH_TOKEN", ok(user("tokens", "create", "hers", "--app", "web")));
+        ok(run("tokens", "create", "other", "--app", "web", "-p", "garden"));
+        String[] deploy = {"deploy", "web", "--image", "web:1", "--dry-run"};
+
+        ok(run("users", "revoke", "ivy", "--tokens", "none"));
+        ok(run(hers, laptop, deploy));
+
+        assertThat(run("users", "revoke", "ivy").err())
+                .contains("deploy token hers")
+                .doesNotContain("token other");
+        assertThat(run(hers, laptop, deploy).code()).isEqualTo(NOT_AUTHORISED);
+
+        ok(run("users", "revoke", "ivy", "--tokens", "all"));
+        assertThat(ok(run("tokens", "list", "-p", "garden"))).doesNotContain("other");
+    }
+
+    @Test
+    void revocationReplacesAccountsThatWereCreatedThroughOtherAccounts() throws IOException {
+        ok(login(add("kim", "charts"), "--data", laptop.resolve("kim").toString()));
+        String accounts = "/api/v1/namespaces/charts/serviceaccounts";
+        try (ApiClient kim = new ApiClient(Kubeconfig.read(laptop.resolve("kim/kubeconfig")));
+                ApiClient first = newOwnerAccount(kim, "first");
+                ApiClient second = newOwnerAccount(first, "second");
+                ApiClient admin = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
+            second.mergePatch(accounts + "/second", new ObjectMapper().readTree("""
+                    {"metadata": {"annotations": null, "finalizers": ["example.com/keep"]}}"""));
+
+            ok(run("users", "revoke", "kim"));
+
+            assertThatThrownBy(() -> first.list(accounts)).isInstanceOf(StateMeshException.class);
+            assertThatThrownBy(() -> second.list(accounts)).isInstanceOf(StateMeshException.class);
+            assertThat(admin.get(accounts + "/second")
+                            .at("/metadata/labels/chart")
+                            .asText())
+                    .isEqualTo("web");
+        }
+    }
+
+    private static ApiClient newOwnerAccount(ApiClient creator, String name) {
+        ObjectNode binding = TokenAccounts.object("rbac.authorization.k8s.io/v1", "RoleBinding", name);
+        ApiObjects.bind(binding, "ClusterRole", ProjectRole.OWNER.clusterRole(), "charts", name);
+        creator.create("/apis/rbac.authorization.k8s.io/v1/namespaces/charts/rolebindings", binding);
+        String token = new TokenAccounts(creator, "charts")
+                .create(name, Map.of("chart", "web"), Duration.ofHours(1), _ -> {})
+                .bearer();
+        return new ApiClient(
+                new Kubeconfig(creator.who().server(), name, creator.who().authorityPem(), null, null, token));
+    }
+
+    @Test
+    void ownerSeesASuspensionAndCannotLiftIt() {
+        ok(login(add("joe", "mailer")));
+        assertThat(run("projects", "suspend", "mailer", "--reason", " ").err()).contains("spec.suspension.reason");
+
+        ok(run("projects", "suspend", "mailer", "--reason", "Spam, case 7"));
+
+        assertThat(user("projects", "list").err()).contains("Spam, case 7");
+        assertThat(user("deploy", "web", "--image", "web:1").err()).contains("SM-PROJECT-004");
+        assertThat(user("projects", "resume", "mailer").code()).isEqualTo(NOT_AUTHORISED);
+        assertThat(ok(run("projects", "create", "mailer", "--isolation", "user-namespace", "-o", "json")))
+                .contains("Spam, case 7", "UserNamespace");
+        ok(run("projects", "resume", "mailer"));
+        assertThat(ok(user("projects", "list"))).contains("Ready");
     }
 
     @Test

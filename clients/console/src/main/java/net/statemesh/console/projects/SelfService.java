@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -15,10 +16,12 @@ import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.cli.access.AuditTrail;
 import net.statemesh.cli.access.Members;
 import net.statemesh.cli.access.Secrets;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
@@ -41,6 +44,10 @@ import org.slf4j.LoggerFactory;
 final class SelfService {
     private static final Pattern NAME = Pattern.compile("(?!kube(-|$)|statemesh(-|$))[a-z]([a-z0-9-]{0,38}[a-z0-9])?");
     private static final int SUFFIX_BYTES = 3;
+
+    /** Recent deletions are limited to this multiple of the limits on projects, because their volumes remain. */
+    private static final long DELETIONS_PER_PROJECT = 3;
+
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(SelfService.class);
@@ -76,6 +83,7 @@ final class SelfService {
                     "1 to 40 characters of a-z, 0-9 and -, begin with a letter, and not begin with kube- or statemesh-");
         }
         if (caller.administrator()) {
+            Projects.requireNotRetired(asCaller, wanted, null);
             ObjectNode project = TokenAccounts.object(ApiGroup.API_VERSION, "Project", wanted);
             project.putObject("spec");
             asCaller.create(ApiPaths.projects(), project);
@@ -97,6 +105,7 @@ final class SelfService {
                 .put("owner", caller.name())
                 .set("quota", quota(settings));
         requireBilling();
+        requireFewDeletions(caller, settings);
         creations.run(() -> Changes.complete(() -> {
             Changes.createWithinLimit(
                     zone.own(), ApiPaths.projects(), project, more -> requireWithinLimits(caller, settings, more));
@@ -118,6 +127,7 @@ final class SelfService {
                     "Only the primary owner of a self-service project can delete it.",
                     "ask the zone administrator to run: statemesh projects delete " + name);
         }
+        requireNotSuspended(project, "delete it");
         Changes.complete(() -> {
             zone.own().delete(ApiPaths.project(name));
             audit(caller, SystemNames.NAMESPACE, "delete", "projects", name);
@@ -149,9 +159,37 @@ final class SelfService {
         });
     }
 
+    private static void requireNotSuspended(JsonNode project, String action) {
+        if (project.at("/spec/suspension").isObject()) {
+            throw LoginErrors.error(
+                    ConsoleErrors.FORBIDDEN,
+                    "Project '" + project.at("/metadata/name").asText() + "' is suspended, so you cannot " + action
+                            + ".",
+                    "ask the zone administrator");
+        }
+    }
+
+    private void requireFewDeletions(Caller caller, SignInSettings settings) {
+        List<String> owners = Projects.deleted(zone.own()).recentSelfServiceOwners(clock.instant());
+        boolean byCaller = Collections.frequency(owners, caller.name())
+                > DELETIONS_PER_PROJECT * settings.number(SignInSetting.PROJECTS_PER_USER);
+        if (byCaller || owners.size() > DELETIONS_PER_PROJECT * settings.number(SignInSetting.MAX_PROJECTS)) {
+            throw LoginErrors.error(
+                    LoginErrors.LIMIT,
+                    (byCaller ? "You" : "This zone's users") + " have deleted too many projects in the last "
+                            + DeletedProjects.RECENT.toDays() + " days.",
+                    "try again later, or ask the zone administrator");
+        }
+    }
+
     private void requireWithinLimits(Caller caller, SignInSettings settings, int more) {
-        List<JsonNode> all = zone.own()
-                .list(ApiPaths.projects() + "?labelSelector=" + ApiPaths.encode(ConsoleNames.SELF_SERVICE_LABEL));
+        List<JsonNode> projects = zone.own().list(ApiPaths.projects());
+        List<JsonNode> all = projects.stream()
+                .filter(project -> project.at("/metadata/labels").has(ConsoleNames.SELF_SERVICE_LABEL))
+                .toList();
+        projects.stream()
+                .filter(project -> Members.isPrimaryOwner(caller.name(), project))
+                .forEach(project -> requireNotSuspended(project, "create another project"));
         int perUser = settings.number(SignInSetting.PROJECTS_PER_USER);
         if (all.stream()
                                 .filter(project -> Members.isPrimaryOwner(caller.name(), project))

@@ -5,6 +5,8 @@ import static net.statemesh.console.TestConsole.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.LoginErrors;
+import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.cli.access.AuditTrail;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -57,6 +60,33 @@ class SelfServiceTest {
                 .filteredOn(entry -> entry.name().equals(name))
                 .extracting(entry -> entry.user() + " " + entry.verb())
                 .containsExactly(user + " delete", user + " create");
+    }
+
+    @Test
+    void suspendedProjectCanBeNeitherDeletedNorReplaced() {
+        console.set("selfService=true", "projectsPerUser=2");
+        String name = create(browser, "spam").expect(200).at("/metadata/name");
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/spec/suspension").put("reason", "Spam");
+
+        console.administrator().mergePatch(ApiPaths.project(name), patch);
+
+        browser.delete("/api/projects/" + name).expect(403);
+        create(browser, "again").expect(403);
+    }
+
+    @Test
+    void recentDeletionsAreLimited() {
+        console.set("selfService=true", "projectsPerUser=1");
+        ObjectNode deleted = TokenAccounts.object("v1", "ConfigMap", DeletedProjects.CONFIG_MAP);
+        IntStream.range(0, 4)
+                .forEach(i -> deleted.withObject("/data").put("gone-" + i, "99999999999 self-service " + user));
+        console.administrator().create("/api/v1/namespaces/" + SystemNames.NAMESPACE + "/configmaps", deleted);
+
+        create(browser, "fifth").expect(409);
+
+        console.administrator().delete(DeletedProjects.PATH);
+        create(browser, "fifth").expect(200);
     }
 
     @Test

@@ -141,6 +141,13 @@ public final class Rollout {
 
     private StateMeshException failure(String name, RolloutVerdict.Failed failed, ApplicationStatus status) {
         ErrorCode code = RolloutErrors.forReason(failed.reason());
+        if (code.equals(Projects.SUSPENDED)) {
+            return new StateMeshException(
+                    code,
+                    "'" + name + "' cannot start: " + sentence(failed.reason()) + ".",
+                    List.of("the change is saved, and takes effect once the zone's administrator resumes the project"),
+                    List.of("statemesh projects list"));
+        }
         if (code.equals(BillingErrors.PAUSED) || code.equals(BillingErrors.BEYOND_LIMIT)) {
             return new StateMeshException(
                     code,
@@ -201,6 +208,7 @@ public final class Rollout {
                     Reason.UNSCHEDULABLE,
                     Reason.QUOTA_EXCEEDED,
                     Reason.BEYOND_SPEND_LIMIT,
+                    Reason.PROJECT_SUSPENDED,
                     Reason.OUT_OF_FUNDS,
                     Reason.SPEND_LIMIT_REACHED,
                     Reason.SECRET_MISSING,
@@ -221,6 +229,7 @@ public final class Rollout {
             case Reason.QUOTA_EXCEEDED -> "the project's quota does not allow it";
             case Reason.BEYOND_SPEND_LIMIT -> "the project's spend limit does not cover it";
             case Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED -> "billing has paused its project";
+            case Reason.PROJECT_SUSPENDED -> "its project is suspended";
             case Reason.SECRET_MISSING -> "a Secret that it references does not exist";
             case Reason.HOST_TAKEN -> "another application has its address";
             case Reason.PRIORITY_NOT_ALLOWED -> "its project is not allowed to use this priority";

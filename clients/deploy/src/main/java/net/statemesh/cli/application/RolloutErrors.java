@@ -41,6 +41,7 @@ public class RolloutErrors {
             case Reason.UNSCHEDULABLE -> NO_CAPACITY;
             case Reason.QUOTA_EXCEEDED -> QUOTA_EXCEEDED;
             case Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED -> BillingErrors.PAUSED;
+            case Reason.PROJECT_SUSPENDED -> Projects.SUSPENDED;
             case Reason.BEYOND_SPEND_LIMIT -> BillingErrors.BEYOND_LIMIT;
             case Reason.SECRET_MISSING -> SECRET_MISSING;
             case Reason.HOST_TAKEN -> HOST_TAKEN;

@@ -63,7 +63,7 @@ record Pauses(ZoneView zone) {
         });
         attempt(name, () -> {
             state.pause().ifPresent(pause -> pause(name, pause, now));
-            for (Pause other : Pause.values()) {
+            for (Pause other : Pause.ofBilling()) {
                 if (!state.pause().equals(Optional.of(other)) && zone.hasQuota(name, other)) {
                     zone.client()
                             .resourceQuotas()

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Reason;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseSpec;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.contract.engine.Answer;
 import net.statemesh.contract.engine.Engine;
@@ -79,6 +82,78 @@ class DedicatedClusterTest extends CommonPolicies {
         zone.owner.delete(maps + "/old").succeeded();
 
         whileUsing(0, () -> zone.owner.create(maps, map, "new").succeeded());
+    }
+
+    @Test
+    void serviceAccountAlwaysNamesItsCreator() {
+        String accounts = "/api/v1/namespaces/shop/serviceaccounts";
+        String author = "/metadata/annotations/statemesh.net~1author";
+        String account = "{apiVersion: v1, kind: ServiceAccount, metadata: {name: %s}}";
+
+        assertThat(zone.owner.create(accounts, account, "plain").succeeded().text(author))
+                .endsWith(":alice");
+        zone.owner
+                .create(accounts, account, "signed, annotations: {statemesh.net/author: bob}")
+                .succeeded();
+        assertThat(zone.administrator
+                        .merge(accounts + "/signed", "{metadata: {annotations: null}}")
+                        .succeeded()
+                        .text(author))
+                .endsWith(":alice");
+        zone.owner.merge(accounts + "/default", "{metadata: {labels: {a: b}}}").succeeded();
+    }
+
+    @Test
+    void ownerCannotEndASuspension() {
+        zone.addProject("spam", ProjectSpec.ownedBy("alice"));
+        String namespace = "/api/v1/namespaces/spam";
+        String pod = "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: x}]}}";
+        await().untilAsserted(() -> zone.master.create(namespace + "/pods", pod).succeeded());
+
+        zone.suspend("spam", true);
+
+        await().until(() -> zone.pods("spam").isEmpty());
+        await().untilAsserted(() -> assertThat(Pause.inRefusal(zone.master
+                        .create(namespace + "/pods" + GuardedZone.DRY_RUN, pod)
+                        .message()))
+                .hasValue(Pause.SUSPENDED));
+        await().untilAsserted(() -> assertThat(zone.owner
+                        .get(namespace + "/events?fieldSelector=reason%3DProjectSuspended")
+                        .text("/items/0/message"))
+                .isEqualTo("Phishing"));
+        GuardedZone.assertDenied(
+                zone.owner.delete(namespace + "/resourcequotas/" + Pause.SUSPENDED.quota()), "cannot delete");
+        zone.suspend("spam", false);
+        await().untilAsserted(() -> zone.master
+                .create(namespace + "/pods" + GuardedZone.DRY_RUN, pod)
+                .succeeded());
+    }
+
+    @Test
+    void nameOfADeletedProjectStaysWithItsOwner() {
+        String projects = "/apis/" + ApiGroup.API_VERSION + "/projects";
+        Runnable delete = () -> {
+            zone.administrator.delete(projects + "/former").succeeded();
+            await().until(() -> zone.project("former") == null);
+        };
+        zone.addProject("former", ProjectSpec.ownedBy("alice"));
+        delete.run();
+
+        // Deleting the refused project must not free the name.
+        for (int i = 0; i < 2; i++) {
+            zone.administrator
+                    .create(
+                            projects,
+                            "{apiVersion: %s, kind: Project, metadata: {name: former}, spec: {owner: eve}}",
+                            ApiGroup.API_VERSION)
+                    .succeeded();
+            await().untilAsserted(
+                            () -> assertThat(zone.project("former").getStatus().conditions())
+                                    .anyMatch(condition -> condition.reason().equals(Reason.NAME_RETIRED)));
+            assertThat(zone.admin().namespaces().withName("former").get()).isNull();
+            delete.run();
+        }
+        zone.addProject("former", ProjectSpec.ownedBy("alice"));
     }
 
     private void whileUsing(long bytes, ThrowingRunnable assertion) throws Exception {

@@ -25,6 +25,7 @@ import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.Priority;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.history.HistorySpec;
@@ -74,6 +75,7 @@ final class MasterLife {
         Pod first = strandedPod("played-stranded-1", "played-gone-1");
         Pod second = strandedPod("played-stranded-2", "played-gone-2");
         wallsComeBack();
+        suspension();
         applications();
         new PlayedNetwork(zone, PROJECT).run();
         new PlayedVolumes(zone, PROJECT).run();
@@ -127,6 +129,14 @@ final class MasterLife {
             spec(name, new ProjectSpec(null, Profile.CLOUD, quota, Priority.HIGH, CustomerLife.NAME));
             await().until(() -> walls(name).stream().allMatch(wall -> wall.get() != null));
         }
+    }
+
+    private void suspension() {
+        var quota = admin.resourceQuotas().inNamespace(BESIDE).withName(Pause.SUSPENDED.quota());
+        zone.suspend(BESIDE, true);
+        await().until(() -> quota.get() != null);
+        zone.suspend(BESIDE, false);
+        await().until(() -> quota.get() == null);
     }
 
     private void spec(String name, ProjectSpec spec) {

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.billing;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 
 /**
- * Why billing has paused a project. Billing deletes its pods, and keeps a ResourceQuota named {@link #quota()} that
- * allows no pods or new storage until the pause ends.
+ * Why a project is paused. Its pods are deleted, and a ResourceQuota named {@link #quota()} allows no new ones. Each
+ * cause has its own quota, so the project runs only when all have ended.
  */
 public enum Pause {
     OUT_OF_FUNDS("statemesh-out-of-funds", "is out of funds"),
-    SPEND_LIMIT("statemesh-spend-limit", "has reached its spend limit or its wallet's hourly limit");
+    SPEND_LIMIT("statemesh-spend-limit", "has reached its spend limit or its wallet's hourly limit"),
+    SUSPENDED("statemesh-suspended", "is suspended by the zone's administrator");
 
     private final String quota;
     private final String cause;
@@ -19,6 +21,11 @@ public enum Pause {
     Pause(String quota, String cause) {
         this.quota = quota;
         this.cause = cause;
+    }
+
+    /** Returns the pauses that billing begins and ends. The master handles a suspension. */
+    public static List<Pause> ofBilling() {
+        return List.of(OUT_OF_FUNDS, SPEND_LIMIT);
     }
 
     /** Recognizes the message with which the API server refuses a pod of a paused project. */
@@ -33,10 +40,16 @@ public enum Pause {
     }
 
     public String reason() {
-        return this == OUT_OF_FUNDS ? Reason.OUT_OF_FUNDS : Reason.SPEND_LIMIT_REACHED;
+        return switch (this) {
+            case OUT_OF_FUNDS -> Reason.OUT_OF_FUNDS;
+            case SPEND_LIMIT -> Reason.SPEND_LIMIT_REACHED;
+            case SUSPENDED -> Reason.PROJECT_SUSPENDED;
+        };
     }
 
     public String message() {
-        return "the project is paused because it " + cause + "; 'statemesh bill' shows how to resume it";
+        return this == SUSPENDED
+                ? "the project " + cause + "; 'statemesh projects list' shows why"
+                : "the project is paused because it " + cause + "; 'statemesh bill' shows how to resume it";
     }
 }

@@ -64,6 +64,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final IngressWatch ingresses;
     private final DomainWatch domains;
     private final RegionWatch region;
+    private final SuspensionWatch suspensions;
     private final ConsoleRoutes console;
     private volatile List<InetAddress> healthyRouters = List.of();
     private volatile List<InetAddress> peerRouters = List.of();
@@ -98,6 +99,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
         domains = new DomainWatch(client, this::noteChange);
+        suspensions = new SuspensionWatch(client, () -> noteChange(""));
         region = new RegionWatch(client, this::noteChange);
         ingresses = new IngressWatch(client, applications, pods, domains, this::noteChange);
         routers = informer(
@@ -163,6 +165,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         start(routers, _ -> noteRouters());
         ingresses.start();
         domains.start();
+        suspensions.start();
         console.start();
         worker = Daemon.start("routes", Set.of(), this::applyChanges);
     }
@@ -219,7 +222,11 @@ public final class KubernetesRoutes implements AutoCloseable {
     }
 
     private boolean isComplete() {
-        return applications.hasSynced() && pods.hasSynced() && nodes.hasSynced() && settings.hasSynced();
+        return applications.hasSynced()
+                && pods.hasSynced()
+                && nodes.hasSynced()
+                && settings.hasSynced()
+                && suspensions.isSettled();
     }
 
     private void update(Set<String> keys) {
@@ -270,6 +277,8 @@ public final class KubernetesRoutes implements AutoCloseable {
             understood(key, () -> ingresses.routes(key, zone, pod -> !isLost(pod)))
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
+        wanted.removeIf(each -> suspensions.covers(each.key()));
+        touched.stream().filter(suspensions::covers).forEach(removed::add);
         removed.remove(ConsoleRoutes.KEY);
         console.routes(zone).ifPresentOrElse(wanted::add, () -> removed.add(ConsoleRoutes.KEY));
         routes.apply(zone, wanted, removed, lost(zone));
@@ -377,6 +386,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         }
         ingresses.close();
         domains.close();
+        suspensions.close();
         region.close();
         console.close();
         routers.stop();

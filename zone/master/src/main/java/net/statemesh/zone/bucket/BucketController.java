@@ -26,6 +26,8 @@ import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.dependents.Dependents;
+import net.statemesh.api.project.Project;
+import net.statemesh.api.project.Suspension;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
@@ -105,6 +107,7 @@ public final class BucketController implements AutoCloseable {
         cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
         cache.services().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
         cache.pods().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.projects().addEventHandler(ChangeHandler.comparing(this::projectChanged, _ -> {}));
         parts.keep(servers);
         parts.keep(Workers.start("bucket", WORKERS, queue, this::work));
     }
@@ -119,6 +122,12 @@ public final class BucketController implements AutoCloseable {
                 || before.isMarkedForDeletion() != bucket.isMarkedForDeletion()
                 || !Objects.equals(before.refreshRequest(), bucket.refreshRequest())) {
             enqueueProjectOf(bucket);
+        }
+    }
+
+    private void projectChanged(@Nullable Project before, Project project) {
+        if (!Suspension.of(before).equals(Suspension.of(project))) {
+            enqueue(project.getMetadata().getName());
         }
     }
 
@@ -171,6 +180,15 @@ public final class BucketController implements AutoCloseable {
         if (!project.isProjectActive()) {
             all.forEach(bucket -> abandon(writer, bucket));
             return all.isEmpty() ? Optional.empty() : Optional.of(ZoneBuckets.POLL);
+        }
+        if (Suspension.of(cache.projects().getIndexer().getByKey(state.project)).isPresent()) {
+            // The object server stops like any other pod. Nothing is created or erased.
+            boolean isClosed = new ExternalBuckets(writer).suspend(having(all, BucketStatus.Backend.EXTERNAL));
+            all.stream()
+                    .filter(bucket -> bucket.state().backend() != BucketStatus.Backend.EXTERNAL)
+                    .forEach(bucket -> writer.block(bucket, Obstacle.SUSPENDED));
+            changed.add(state.project);
+            return all.isEmpty() ? Optional.empty() : Optional.of(isClosed ? RESYNC : ZoneBuckets.POLL);
         }
         List<Bucket> admitted = admit(writer, all);
         if (!admitted.isEmpty()) {

@@ -3,8 +3,10 @@ package net.statemesh.zone.bucket;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.bucket.Bucket;
@@ -83,6 +85,27 @@ record ExternalBuckets(BucketWriter writer) {
         });
     }
 
+    /** Closes buckets to their keys and to the public. Returns false if one needs another pass soon. */
+    boolean suspend(List<Bucket> buckets) {
+        IdentityHashMap<Bucket, Obstacle> outcomes = new IdentityHashMap<>();
+        for (Bucket bucket : buckets) {
+            outcomes.put(bucket, Obstacle.SUSPENDED);
+            attempt(
+                    bucket,
+                    cluster -> {
+                        knownKeys(bucket)
+                                .distinct()
+                                .forEach(key -> cluster.suspend(ExternalPolicies.userName(bucket, key)));
+                        cluster.configure(ExternalPolicies.bucketName(bucket), BucketSpec.of(false));
+                        return true;
+                    },
+                    outcomes::put);
+        }
+        // These writes come last, because an owner can make them conflict.
+        outcomes.forEach(writer::block);
+        return outcomes.values().stream().allMatch(Obstacle.SUSPENDED::equals);
+    }
+
     private boolean isCurrent(Bucket bucket, KeySecrets secrets) {
         BucketStatus status = bucket.state();
         boolean isAsReported = writer.holds()
@@ -97,6 +120,10 @@ record ExternalBuckets(BucketWriter writer) {
     }
 
     private boolean attempt(Bucket bucket, Step step) {
+        return attempt(bucket, step, writer::block);
+    }
+
+    private boolean attempt(Bucket bucket, Step step, BiConsumer<Bucket, Obstacle> failed) {
         String problem;
         try (ExternalCluster cluster = new ExternalCluster(ExternalSettings.read(writer.client()))) {
             return step.run(cluster);
@@ -108,7 +135,7 @@ record ExternalBuckets(BucketWriter writer) {
                 LOG.warn("event=external-store-failed bucket={} cause={}", ObjectKey.of(bucket), e.toString());
             }
         }
-        writer.block(bucket, new Obstacle(Reason.EXTERNAL_STORE_FAILED, problem + " Ask the zone's administrator."));
+        failed.accept(bucket, new Obstacle(Reason.EXTERNAL_STORE_FAILED, problem + " Ask the zone's administrator."));
         return false;
     }
 

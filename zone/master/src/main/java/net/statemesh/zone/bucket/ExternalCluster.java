@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
+import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.s3.S3Connection;
 import net.statemesh.zone.plan.bucket.BucketAddress;
@@ -149,6 +150,18 @@ final class ExternalCluster implements AutoCloseable {
                     iam.createAccessKey(request -> request.userName(user)).accessKey();
             return new Credentials(key.accessKeyId(), key.secretAccessKey());
         });
+    }
+
+    /**
+     * Keeps a user's key, but limits it to a bucket that does not exist. SeaweedFS 4.18 goes on applying a policy that
+     * is only deleted.
+     */
+    void suspend(String user) {
+        String policy = ExternalPolicies.ofKey(user + ".suspended", BucketKey.Permission.READ_ONLY);
+        unless(
+                404,
+                () -> iam.putUserPolicy(
+                        request -> request.userName(user).policyName(POLICY).policyDocument(policy)));
     }
 
     void revoke(String user) {

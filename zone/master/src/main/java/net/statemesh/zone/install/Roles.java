@@ -21,6 +21,7 @@ import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.Rbac;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
@@ -90,6 +91,9 @@ public final class Roles {
                 rule("", List.of("configmaps", "persistentvolumeclaims"), List.of("get", "create", "update")),
                 rule("", "persistentvolumes", "get"),
                 projectObjectRule("", "resourcequotas"),
+                named(
+                        rule("", "resourcequotas", "list", "watch", "create", "patch", "delete"),
+                        Pause.SUSPENDED.quota()),
                 // One for the project, and one for each application with access rules.
                 rule("networking.k8s.io", "networkpolicies", "list", "watch", "create", "patch", "delete"),
                 rule("networking.k8s.io", List.of("ingresses", "ingressclasses"), FOLLOW),
@@ -154,6 +158,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, List.of("applications", "customdomains"), FOLLOW),
                 rule("", "events", "create", "patch"),
                 rule("networking.k8s.io", List.of("ingresses"), FOLLOW),
+                named(rule("", List.of("resourcequotas"), FOLLOW), Pause.SUSPENDED.quota()),
                 rule("", List.of("pods", "nodes", "services"), FOLLOW));
     }
 

@@ -64,7 +64,7 @@ final class ProjectAccess implements AutoCloseable {
                 role -> changed.accept(role.getMetadata().getNamespace()));
     }
 
-    private static <T extends HasMetadata> SharedIndexInformer<T> watch(
+    static <T extends HasMetadata> SharedIndexInformer<T> watch(
             Informable<T> resources, Consumer<HasMetadata> changed) {
         SharedIndexInformer<T> informer = resources.runnableInformer(NO_RESYNC);
         informer.exceptionHandler((started, problem) -> true);

@@ -103,7 +103,7 @@ final class ProjectRemoval {
     }
 
     /** The namespace {@code default} may hold pods that do not belong to the zone. */
-    private static boolean isOf(String project, Pod pod) {
+    static boolean isOf(String project, Pod pod) {
         return !project.equals(SystemNames.DEFAULT_PROJECT)
                 || project.equals(ObjectMetadata.labels(pod).get(Labels.PROJECT));
     }

@@ -135,6 +135,7 @@ final class StatusSummary {
                     Reason.GANG_TIMED_OUT,
                     Reason.QUOTA_EXCEEDED,
                     Reason.BEYOND_SPEND_LIMIT,
+                    Reason.PROJECT_SUSPENDED,
                     Reason.OUT_OF_FUNDS,
                     Reason.SPEND_LIMIT_REACHED -> true;
             default -> false;

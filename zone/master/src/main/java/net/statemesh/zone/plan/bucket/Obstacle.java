@@ -14,6 +14,9 @@ import net.statemesh.api.dependents.Dependent;
 public record Obstacle(String reason, String message) {
     public static final Obstacle ERASING = new Obstacle(Reason.DELETING, "The objects are being erased.");
 
+    public static final Obstacle SUSPENDED =
+            new Obstacle(Reason.PROJECT_SUSPENDED, "The zone's administrator has suspended the project.");
+
     public static final Obstacle LOCKED = new Obstacle(
             Reason.OBJECTS_LOCKED,
             "Object lock protects some objects, so the bucket is closed and is erased when their protection ends."

@@ -172,7 +172,8 @@ public record VmPlanner(
             return report(startingPhase(), null, null);
         }
         Condition cause = obstacle.get();
-        if (List.of(Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED).contains(cause.reason())) {
+        if (List.of(Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED, Reason.PROJECT_SUSPENDED)
+                .contains(cause.reason())) {
             return report(stoppingPhase(), cause.reason(), cause.message());
         }
         boolean lacksKvm = cause.reason().equals(Reason.UNSCHEDULABLE) && usesKvm() && !hasKvmNode;

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Objects;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.project.Suspension;
 import net.statemesh.zone.plan.application.Replica;
 import net.statemesh.zone.plan.workload.Counts;
 import net.statemesh.zone.plan.workload.Metadata;
@@ -46,9 +47,13 @@ record Attempt(Pod pod, Replica replica, int index, Outcome outcome, FailurePoli
                 replica,
                 isIndexed(spec) && index < Counts.of(spec.getCompletions()) ? (int) index : -1,
                 outcome,
-                outcome == Outcome.FAILED
-                        ? FailurePolicy.judge(spec.getPodFailurePolicy(), pod)
-                        : FailurePolicy.Verdict.COUNT);
+                outcome == Outcome.FAILED ? verdict(pod, spec) : FailurePolicy.Verdict.COUNT);
+    }
+
+    private static FailurePolicy.Verdict verdict(Pod pod, JobSpec spec) {
+        return Metadata.isDeleting(pod) && Metadata.annotations(pod).containsKey(Suspension.POD_ANNOTATION)
+                ? new FailurePolicy.Verdict(FailurePolicy.IGNORE, "")
+                : FailurePolicy.judge(spec.getPodFailurePolicy(), pod);
     }
 
     static boolean isIndexed(JobSpec spec) {
