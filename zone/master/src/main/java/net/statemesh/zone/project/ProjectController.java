@@ -18,6 +18,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.DiskQuota;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectIsolation;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.project.ProjectStatus;
 import net.statemesh.zone.cache.PodView;
@@ -161,6 +162,9 @@ public final class ProjectController implements AutoCloseable {
                     .orElse(Map.of());
             changed.setSpec(DiskQuota.withDefaults(
                     Objects.requireNonNullElseGet(project.getSpec(), () -> ProjectSpec.ownedBy(null)), settings));
+            if (cache.isDedicatedCluster()) {
+                changed.setSpec(changed.getSpec().withDefaultIsolation(ProjectIsolation.AUTO));
+            }
         }
         client.resource(changed).update();
     }
