@@ -37,6 +37,8 @@ public final class Annotations {
     public static final String DRAINING_SINCE = PREFIX + "draining-since";
     /** On pods: the pod's UID, a space, and the time (RFC 3339) at which its move to another node began. */
     public static final String REBALANCING = PREFIX + "rebalancing";
+    /** On pods: the pod's UID, while the settings of its node's operator require it to move. */
+    public static final String UNWANTED = PREFIX + "unwanted";
     /** On pods: their {@link net.statemesh.api.application.ReplicaPorts} as JSON. */
     public static final String PORTS = PREFIX + "ports";
     /** On applications: the user who last changed the spec, as reported by the CLI. */

@@ -23,6 +23,12 @@ public final class ConditionTypes {
     /** Node: a drain has removed all replicas, and no volume depends on the node. */
     public static final String DRAINED = "Drained";
 
+    /** Node: its operator has paused it for maintenance, which drains it. */
+    public static final String PAUSED = "Paused";
+
+    /** Node: a pause began at the transition time, less than a week ago, and the proofs that it missed are excused. */
+    public static final String PAUSE_EXCUSED = "PauseExcused";
+
     /** Node: volumes still depend on it, so a drain is incomplete. Absent if none ever did. */
     public static final String KEEPS_VOLUMES = "KeepsVolumes";
     /**
@@ -42,7 +48,8 @@ public final class ConditionTypes {
     public static final String ISOLATED = "Isolated";
 
     /** The conditions of a node that only the control plane writes. */
-    public static final List<String> SET_ON_NODES_BY_THE_ZONE = List.of(ALIVE, LOST, DRAINED, ELECTED, KEEPS_VOLUMES);
+    public static final List<String> SET_ON_NODES_BY_THE_ZONE =
+            List.of(ALIVE, LOST, DRAINED, ELECTED, KEEPS_VOLUMES, PAUSED, PAUSE_EXCUSED);
 
     private ConditionTypes() {}
 }

@@ -169,6 +169,9 @@ public final class Reason {
     public static final String CORDONED = "Cordoned";
     public static final String DRAINING = "Draining";
     public static final String DRAINED = "Drained";
+    public static final String MAINTENANCE = "Maintenance";
+    public static final String MAINTENANCE_ENDED = "MaintenanceEnded";
+    public static final String REFUSED_BY_OPERATOR = "RefusedByOperator";
     public static final String UNCORDONED = "Uncordoned";
     public static final String NODE_ELECTED = "NodeElected";
     public static final String NODE_NOT_ELECTED = "NodeNotElected";

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class FakeKubelet implements AutoCloseable {
     private static final int RENEWAL_SECONDS = 3;
 
     private final KubernetesClient client;
+    private final Map<String, Map<String, String>> leaseAnnotations = new HashMap<>();
     private final SharedIndexInformer<Pod> pods;
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -78,11 +80,18 @@ public final class FakeKubelet implements AutoCloseable {
         renew(node);
     }
 
-    private void renew(String node) {
+    /** Later renewals keep the annotations, as those of a kubelet do. */
+    synchronized void annotateLease(String node, Map<String, String> annotations) {
+        leaseAnnotations.put(node, annotations);
+        renew(node);
+    }
+
+    private synchronized void renew(String node) {
         client.resource(new LeaseBuilder()
                         .withNewMetadata()
                         .withNamespace(ZoneManifests.NODE_LEASE_NAMESPACE)
                         .withName(node)
+                        .withAnnotations(leaseAnnotations.getOrDefault(node, Map.of()))
                         .endMetadata()
                         .withNewSpec()
                         .withHolderIdentity(node)

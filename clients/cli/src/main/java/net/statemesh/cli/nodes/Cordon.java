@@ -3,6 +3,7 @@ package net.statemesh.cli.nodes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.node.NodeUse;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import picocli.CommandLine.Command;
@@ -21,7 +22,7 @@ public final class Cordon extends NodeVerb {
 
     static ObjectNode patch(NodeView node, String who) {
         ObjectNode patch = object();
-        if (node.use().isOpen()) {
+        if (NodeUse.ignoringPause(node.object()).isOpen()) {
             patch.withObject("/spec").put("unschedulable", true);
             ObjectNode annotations = patch.withObject("/metadata/annotations").put(Annotations.CORDONED_BY, who);
             if (node.has(Annotations.DRAINED_BY)) {

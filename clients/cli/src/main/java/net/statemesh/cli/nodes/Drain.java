@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.node.NodeUse;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
@@ -24,10 +25,10 @@ public final class Drain extends NodeVerb {
     @Override
     ObjectNode patchOf(NodeView node, String who) {
         ObjectNode patch = object();
-        if (node.use().drainedBy().isEmpty()) {
+        if (NodeUse.ignoringPause(node.object()).drainedBy().isEmpty()) {
             patch.withObject("/spec").put("unschedulable", true);
             ObjectNode annotations = patch.withObject("/metadata/annotations").put(Annotations.DRAINED_BY, who);
-            if (node.use().cordonedBy().isEmpty()) {
+            if (NodeUse.ignoringPause(node.object()).cordonedBy().isEmpty()) {
                 annotations.put(Annotations.CORDONED_BY, who);
             }
         }

@@ -3,6 +3,7 @@ package net.statemesh.cli.nodes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.Annotations;
+import net.statemesh.api.node.NodeUse;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import picocli.CommandLine.Command;
@@ -17,7 +18,9 @@ public final class Uncordon extends NodeVerb {
     @Override
     ObjectNode patchOf(NodeView node, String who) {
         ObjectNode patch = object();
-        if (!node.use().isOpen() || node.has(Annotations.CORDONED_BY) || node.has(Annotations.DRAINED_BY)) {
+        if (!NodeUse.ignoringPause(node.object()).isOpen()
+                || node.has(Annotations.CORDONED_BY)
+                || node.has(Annotations.DRAINED_BY)) {
             patch.withObject("/spec").putNull("unschedulable");
             patch.withObject("/metadata/annotations")
                     .putNull(Annotations.CORDONED_BY)
@@ -28,7 +31,12 @@ public final class Uncordon extends NodeVerb {
 
     @Override
     ObjectNode finish(ApiClient api, NodeView node, boolean changed) {
-        session().console().progress(node.name() + "  " + (changed ? "" : "unchanged: ") + "accepts new replicas");
+        session()
+                .console()
+                .progress(node.name() + "  " + (changed ? "" : "unchanged: ") + "accepts new replicas"
+                        + (node.use().equals(NodeUse.ignoringPause(node.object()))
+                                ? ""
+                                : " when its operator's pause ends"));
         return node.document();
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
 
 /** Judges nodes by their conditions. Pure. */
@@ -31,8 +32,8 @@ public final class NodeChecks {
             Stream.of(life(node), services(node))
                     .filter(Check::fails)
                     .findFirst()
-                    .ifPresent(check -> checks.add(
-                            check.toleratedIf(node.at("/spec/unschedulable").asBoolean())));
+                    .ifPresent(check ->
+                            checks.add(check.toleratedIf(!NodeUse.of(node).isOpen())));
         }
         if (checks.isEmpty() && !nodes.isEmpty()) {
             checks.add(Check.passing("node", "", "All nodes are ready."));

@@ -1,17 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.node.NodeSet;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
 import net.statemesh.client.ChainState;
+import net.statemesh.client.MissingAdmission;
 import net.statemesh.client.Standing;
 import net.statemesh.client.TowerRegistry;
 import net.statemesh.client.ZoneElection;
@@ -25,12 +30,24 @@ final class ChainNodeSets implements NodeSetSource {
     private static final Predicate<String> IS_KEY =
             Pattern.compile("0x[0-9a-fA-F]{40}").asMatchPredicate();
 
+    /** One epoch until the pause is judged, and one because proofs are judged with a delay. */
+    private static final int JUDGEMENT_EPOCHS = 2;
+
+    /** This is shorter than the time between two excuses, so that they cannot follow each other. */
+    private static final Duration MAX_EXCUSE = Duration.ofDays(3);
+
     private String urls = "";
     private @Nullable TowerRegistry registry;
 
+    @Override
+    public Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys) {
+        return read(zone, nodeKeys, Map.of());
+    }
+
     /** Synchronized: the question of one term as leader may still wait for its answer in the next. */
     @Override
-    public synchronized Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys) {
+    public synchronized Optional<NodeSet> read(
+            ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses) {
         if (registry == null || !urls.equals(zone.chain())) {
             urls = zone.chain();
             registry = new TowerRegistry(zone.chainUrls());
@@ -46,13 +63,35 @@ final class ChainNodeSets implements NodeSetSource {
                         .map(Address::ofHex)
                         .distinct()
                         .toList());
-        return Optional.of(
-                new NodeSet(election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election)));
+        Predicate<Tower> isExcused = tower -> Optional.ofNullable(pauses.get(tower.node()))
+                        .filter(since ->
+                                isExcused(tower, election, Duration.between(since, chain.time()), chain.epochLength()))
+                        .isPresent()
+                && MissingAdmission.of(chain, tower).isEmpty();
+        return Optional.of(new NodeSet(
+                election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election, isExcused)));
+    }
+
+    /** A tower that submits proofs again keeps its seat for as long as the sentence for the longest pause takes. */
+    static boolean isExcused(Tower tower, ZoneElection election, Duration sincePause, Duration epoch) {
+        Duration longest = OperatorSettings.MAX_PAUSE.plus(
+                epoch.multipliedBy((long) election.rules().sentenceEpochs() + JUDGEMENT_EPOCHS));
+        return Set.of(Tower.Verdict.JAILED, Tower.Verdict.TOO_FEW_PROOFS)
+                        .contains(tower.judgement().verdict())
+                && election.election().elected() > 0
+                && !election.missesSlots(tower)
+                && !sincePause.isNegative()
+                && sincePause.compareTo(longest) < 0
+                && sincePause.compareTo(MAX_EXCUSE) < 0;
     }
 
     /** A node names a key, and that key has signed for a node of that name: neither side can claim the other alone. */
     static Map<String, Seat> seats(
-            String zone, Map<String, String> nodeKeys, List<Tower> towers, ZoneElection election) {
+            String zone,
+            Map<String, String> nodeKeys,
+            List<Tower> towers,
+            ZoneElection election,
+            Predicate<Tower> isExcused) {
         Map<String, Seat> seats = new HashMap<>();
         nodeKeys.forEach((node, key) -> seats.put(
                 node,
@@ -64,7 +103,11 @@ final class ChainNodeSets implements NodeSetSource {
                                 : "it has no key in the label " + Labels.NODE_KEY)));
         for (Tower tower : towers) {
             if (tower.zone().equals(zone) && tower.nodeKey().toString().equalsIgnoreCase(nodeKeys.get(tower.node()))) {
-                Standing standing = election.standing(tower);
+                Standing standing = isExcused.test(tower)
+                        ? new Standing(
+                                Standing.State.ELECTED,
+                                "the zone excuses the proofs that it missed in a maintenance pause")
+                        : election.standing(tower);
                 seats.put(
                         tower.node(),
                         new Seat(state(standing), tower.judgement().height(), standing.why()));

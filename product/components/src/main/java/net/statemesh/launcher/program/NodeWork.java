@@ -40,7 +40,7 @@ record NodeWork(ApiClient api, String node) {
 
     /** Asks the zone to move all replicas away, and returns false if it does that already. */
     boolean drain() {
-        NodeUse use = NodeUse.of(api.get(ApiPaths.node(node)));
+        NodeUse use = NodeUse.ignoringPause(api.get(ApiPaths.node(node)));
         if (!use.drainedBy().isEmpty()) {
             return false;
         }

@@ -3,6 +3,7 @@ package net.statemesh.launcher.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.node.Seat;
@@ -14,6 +15,8 @@ import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChainNodeSetsTest {
     private static final ZoneElection ELECTION = new ZoneElection(
@@ -52,10 +55,46 @@ class ChainNodeSetsTest {
                 "keyless",
                 "");
 
-        Map<String, Seat> seats = ChainNodeSets.seats("eu-1", keys, List.of(honest, abroad, squatter), ELECTION);
+        Map<String, Seat> seats =
+                ChainNodeSets.seats("eu-1", keys, List.of(honest, abroad, squatter), ELECTION, _ -> false);
 
         assertThat(seats.remove("honest"))
                 .isEqualTo(new Seat(Seat.State.ELECTED, 30, "height 30, 12 of 12 proofs in epoch 3"));
         assertThat(seats.values()).hasSize(3).allMatch(seat -> seat.state() == Seat.State.NO_TOWER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAILED, 40, 15, ELECTED",
+        "TOO_FEW_PROOFS, 40, 1, ELECTED",
+        "JAILED, 40, 16, JAILED",
+        "JAILED, 40, -1, JAILED",
+        "JAILED, 30, 1, JAILED",
+        "BALANCE_TOO_LOW, 40, 1, NOT_ELECTED"
+    })
+    void pauseExcusesATowerThatGrowsAgainForOneSentence(
+            Tower.Verdict verdict, long lastSlot, int hours, Seat.State state) {
+        Address key = new Address(0, 0, 1);
+        Tower tower = new Tower(
+                key,
+                key,
+                "eu-1",
+                "a",
+                33,
+                Word.ZERO,
+                0,
+                lastSlot,
+                new Tower.Judgement(verdict, 30, 2, 2, 1),
+                2,
+                Word.ZERO);
+
+        Map<String, Seat> seats = ChainNodeSets.seats(
+                "eu-1",
+                Map.of("a", key.toString()),
+                List.of(tower),
+                ELECTION,
+                each -> ChainNodeSets.isExcused(each, ELECTION, Duration.ofHours(hours), Duration.ofHours(4)));
+
+        assertThat(seats.get("a").state()).isEqualTo(state);
     }
 }

@@ -3,10 +3,15 @@ package net.statemesh.launcher.join;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodePause;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.folder.NodePaths;
@@ -28,6 +33,9 @@ public final class NodeControl {
         NodeSettings stored = new NodeSettings("", "", Map.of()).overStored();
         Map<String, String> all = new TreeMap<>(stored.operator());
         stored.network().forEach((option, value) -> all.put(option.substring("--".length()), value));
+        if (new OperatorSettings(stored.operator()).pauseLeft(Instant.now()).isEmpty()) {
+            all.remove(OperatorSettings.PAUSED_UNTIL);
+        }
         return all;
     }
 
@@ -45,6 +53,58 @@ public final class NodeControl {
             }
         }
         publish(state.grant().name(), steps);
+    }
+
+    /** Returns when no replica runs on the node and no volume depends on it. */
+    public void pause(Duration length) throws IOException, InterruptedException {
+        Instant end = Instant.now().plus(length).truncatedTo(ChronoUnit.SECONDS);
+        String name = state.grant().name();
+        try (ClusterAccess access = requestPause(end.toString())) {
+            steps.await(
+                    "pause",
+                    () -> {
+                        if (Instant.now().isAfter(end)) {
+                            throw new StateMeshException(
+                                    JoinErrors.NOT_IN_TIME,
+                                    "the pause ended before the node was drained.",
+                                    "leave the machine running, and pause with a longer --for");
+                        }
+                        return access.node(name)
+                                .filter(NodePause::isPaused)
+                                .map(NodeObject::whyNotDrained)
+                                .orElse(Optional.of("the zone's master has not begun the pause"));
+                    },
+                    "leave the machine running until other nodes have capacity",
+                    "to cancel: statemesh node resume");
+            boolean isExcused = access.node(name)
+                    .flatMap(NodePause::excusedSince)
+                    .filter(since ->
+                            end.isBefore(since.plus(OperatorSettings.MAX_PAUSE).plusSeconds(60)))
+                    .isPresent();
+            if (!isExcused && !state.zone().rpc().isEmpty()) {
+                steps.warn(
+                        "tower",
+                        "missed proofs can jail this node, because only an elected node's first pause in a week is excused");
+            }
+            steps.done("pause", name + " can be switched off until " + end);
+        }
+    }
+
+    public void resume() throws IOException, InterruptedException {
+        String name = state.grant().name();
+        try (ClusterAccess access = requestPause("")) {
+            steps.await(
+                    "pause",
+                    () -> access.node(name)
+                            .filter(NodePause::isPaused)
+                            .map(_ -> "the zone's master has not ended the pause"));
+            steps.done("pause", name + " is not paused");
+        }
+    }
+
+    private ClusterAccess requestPause(String end) throws IOException, InterruptedException {
+        change(new NodeSettings("", "", Map.of(), Map.of(OperatorSettings.PAUSED_UNTIL, end)));
+        return ClusterAccess.enrolled(NodePaths.MACHINE.node());
     }
 
     static void publish(String node, Steps steps) throws InterruptedException {

@@ -45,7 +45,7 @@ final class NodeObject {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         labels.forEach(patch.withObject("/metadata/labels")::put);
         ObjectNode annotations = patch.withObject("/metadata/annotations").putNull(LEFT);
-        NodeUse use = NodeUse.of(node);
+        NodeUse use = NodeUse.ignoringPause(node);
         if (use.drainedBy().equals(LEAVER)) {
             annotations.putNull(Annotations.DRAINED_BY);
             if (use.cordonedBy().equals(LEAVER)) {
@@ -58,7 +58,7 @@ final class NodeObject {
 
     static ObjectNode draining(Node node) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        NodeUse use = NodeUse.of(node);
+        NodeUse use = NodeUse.ignoringPause(node);
         if (use.isOpen()) {
             patch.withObject("/spec").put("unschedulable", true);
             patch.withObject("/metadata/annotations").put(Annotations.CORDONED_BY, LEAVER);

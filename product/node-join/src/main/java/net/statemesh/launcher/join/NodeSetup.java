@@ -137,7 +137,7 @@ final class NodeSetup {
                     NodeServices.logCommand(NodeServices.NETWORK));
             steps.done("kubernetes", state.grant().name() + " is ready");
             if (access.node(state.grant().name())
-                    .filter(node -> !NodeUse.of(node).isOpen())
+                    .filter(node -> !NodeUse.ignoringPause(node).isOpen())
                     .isPresent()) {
                 steps.warn(
                         "kubernetes",

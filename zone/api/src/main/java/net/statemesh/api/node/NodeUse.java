@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
@@ -22,6 +23,8 @@ import net.statemesh.api.StatusConditions;
  * true                 set            True      DRAINED
  * </pre>
  *
+ * <p>The condition {@code Paused} also drains a node.
+ *
  * @param cordonedBy who cordoned the node and why, for display; empty if it is unknown or the node is open
  * @param drainedBy who requested the drain, for display; empty if there is no drain
  */
@@ -37,9 +40,28 @@ public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
         DRAINED
     }
 
+    private static final String PAUSER = "its operator, for maintenance";
     private static final NodeUse OPEN = new NodeUse(Stage.OPEN, "", "");
 
     public static NodeUse of(Node node) {
+        return ignoringPause(node)
+                .withPause(type -> StatusConditions.of(node, type)
+                        .map(NodeCondition::getStatus)
+                        .orElse(""));
+    }
+
+    public static NodeUse of(JsonNode json) {
+        return ignoringPause(json).withPause(type -> NodeLife.status(json, type));
+    }
+
+    private NodeUse withPause(UnaryOperator<String> status) {
+        return drainedBy.isEmpty() && Condition.TRUE.equals(status.apply(ConditionTypes.PAUSED))
+                ? closed(isOpen() ? PAUSER : cordonedBy, PAUSER, status.apply(ConditionTypes.DRAINED))
+                : this;
+    }
+
+    /** Use this to decide on a cordon or a drain, which must outlast a pause. */
+    public static NodeUse ignoringPause(Node node) {
         if (node.getSpec() == null || !Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
             return OPEN;
         }
@@ -54,7 +76,7 @@ public record NodeUse(Stage stage, String cordonedBy, String drainedBy) {
                                 .orElse(""));
     }
 
-    public static NodeUse of(JsonNode node) {
+    public static NodeUse ignoringPause(JsonNode node) {
         if (!node.at("/spec/unschedulable").asBoolean()) {
             return OPEN;
         }

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +51,18 @@ public final class OperatorSettings {
     /** A published key, and the file with which the network service requests it. */
     public static final String TRAFFIC_EXHAUSTED = "traffic-exhausted";
 
+    /** A published key: {@link #DISK_FULL} stops new pods, and {@link #DISK_EXCEEDED} also moves replicas away. */
+    public static final String DISK_STATE = "disk-state";
+
+    public static final String DISK_FULL = "full";
+    public static final String DISK_EXCEEDED = "exceeded";
+
+    /** The end of a maintenance pause, in RFC 3339. */
+    public static final String PAUSED_UNTIL = "paused-until";
+
+    public static final Duration MAX_PAUSE = Duration.ofHours(4);
+
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final String UNREADABLE = "unreadable";
     private static final int MAX_REFUSED = 50;
     private static final int MAX_PUBLISHED_CHARS = 32_768;
@@ -163,6 +178,22 @@ public final class OperatorSettings {
         return amount(DISK);
     }
 
+    /** Returns what remains of the requested pause. A request for too long a pause has no effect. */
+    public Optional<Duration> pauseLeft(Instant now) {
+        try {
+            return Optional.ofNullable(values.get(PAUSED_UNTIL))
+                    .map(end -> Duration.ofSeconds(Instant.parse(end).getEpochSecond() - now.getEpochSecond()))
+                    .filter(left -> left.isPositive() && left.compareTo(MAX_PAUSE.plus(MAX_CLOCK_SKEW)) <= 0);
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether all replicas should move away. */
+    public boolean isOverLimit() {
+        return isTrafficExhausted() || DISK_EXCEEDED.equals(values.get(DISK_STATE));
+    }
+
     public boolean isTrafficExhausted() {
         return values.containsKey(TRAFFIC_EXHAUSTED);
     }
@@ -187,7 +218,9 @@ public final class OperatorSettings {
         if (values.containsKey(UNREADABLE)) {
             return Optional.of("without valid operator settings");
         }
-        return isTrafficExhausted() ? Optional.of("at a limit of its operator") : Optional.empty();
+        return isTrafficExhausted() || values.containsKey(DISK_STATE)
+                ? Optional.of("at a limit of its operator")
+                : Optional.empty();
     }
 
     private OptionalLong amount(String key) {

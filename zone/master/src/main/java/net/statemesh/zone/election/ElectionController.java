@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodePause;
 import net.statemesh.api.node.NodeSet;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ZoneCache;
@@ -88,7 +91,15 @@ public final class ElectionController implements AutoCloseable {
                 .map(Node::getMetadata)
                 .collect(Collectors.toMap(
                         ObjectMeta::getName, node -> node.getLabels().getOrDefault(Labels.NODE_KEY, "")));
-        source.read(zone, keys).ifPresent(this::consider);
+        Map<String, Instant> pauses = new HashMap<>();
+        // Elsewhere, a node could write the condition itself.
+        if (cache.isDedicatedCluster()) {
+            for (Node node : cache.nodes().getIndexer().list()) {
+                NodePause.excusedSince(node)
+                        .ifPresent(since -> pauses.put(node.getMetadata().getName(), since));
+            }
+        }
+        source.read(zone, keys, pauses).ifPresent(this::consider);
         return PAUSE.plus(PAUSE_PER_NODE.multipliedBy(keys.size()));
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.election;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.ZoneSettings;
@@ -16,4 +17,9 @@ public interface NodeSetSource {
      * @param nodeKeys the unvalidated key that each node claims, by node name
      */
     Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys);
+
+    /** Also keeps the seats of nodes that have missed proofs in an excused pause, given by its start. */
+    default Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses) {
+        return read(zone, nodeKeys);
+    }
 }

@@ -8,7 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.ReplicaState;
 import net.statemesh.api.node.NodeLife;
@@ -28,6 +32,7 @@ public final class Roster {
     private final Function<String, Optional<String>> drainedBy;
     private final Instant now;
     private final Map<String, Duration> moveTimeLeft = new HashMap<>();
+    private final Set<String> unwanted;
 
     /**
      * Creates the roster.
@@ -45,8 +50,17 @@ public final class Roster {
         this.nodes = nodes;
         this.drainedBy = drainedBy;
         this.now = now;
+        unwanted = pods.stream()
+                .filter(Roster::isUnwanted)
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
         pods.forEach(pod -> Rebalancing.timeLeft(pod, Rebalancing.MOVE_TIMEOUT, now)
                 .ifPresent(left -> moveTimeLeft.put(pod.getMetadata().getUid(), left)));
+    }
+
+    public static boolean isUnwanted(Pod pod) {
+        String mark = ObjectMetadata.annotations(pod).get(Annotations.UNWANTED);
+        return mark != null && mark.equals(pod.getMetadata().getUid());
     }
 
     /** Returns the replicas sorted by name. */
@@ -58,9 +72,11 @@ public final class Roster {
         return replica.node() == null ? NodeLife.READY : nodes.apply(replica.node());
     }
 
-    /** Returns whether its node is being drained. */
+    /** Returns whether its node is being drained, or no longer accepts it. */
     public boolean isLeaving(Replica replica) {
-        return replica.node() != null && drainedBy.apply(replica.node()).isPresent();
+        return replica.node() != null
+                && (unwanted.contains(replica.uid())
+                        || drainedBy.apply(replica.node()).isPresent());
     }
 
     /** Returns the time that its replacement has left to become ready, if it is being {@linkplain Rebalancing rebalanced}. */
@@ -126,8 +142,12 @@ public final class Roster {
             case Reason.REBALANCED -> "a new replica has replaced it, to spread the application over more nodes";
             case Reason.DRAINED -> "its drain period is over";
             case Reason.NODE_DRAINED ->
-                "its node is drained by "
-                        + drainedBy.apply(String.valueOf(replica.node())).orElse("an unknown actor");
+                unwanted.contains(replica.uid())
+                        ? "the operator of its node no longer accepts it"
+                        : "its node is drained by "
+                                + drainedBy
+                                        .apply(String.valueOf(replica.node()))
+                                        .orElse("an unknown actor");
             default -> reason;
         };
     }
