@@ -58,6 +58,14 @@ test("the dialog that changes a member's role starts with the current one", asyn
   });
 });
 
+test("a node's workloads show what each pod earns", async () => {
+  const load = async () => h((await import("../../../main/web/pages/network/Workloads")).Workloads, { node: "node-1" });
+  const pod = { project: "shop", name: "web", phase: "Running", images: ["web:1"], cpuMillis: 500, memoryMib: 64, hourlyMicros: 3600 };
+  await withPage(load, { "/api/nodes/node-1": { pods: [pod], hourlyMicros: 3600 } }, (root) => {
+    for (const part of ["shop/web", "64 MiB", "about $0.0036 per hour"]) match(root.textContent ?? "", part);
+  });
+});
+
 test("the overview shows the source, and variables as the container gets them", () =>
   withOverview({}, (text) => {
     for (const part of ["https://git.example/shop", "0123456", "D=a$$b$(PORT)"]) match(text, part);

@@ -12,6 +12,7 @@ import { Card, Facts, Page, Stats } from "../../ui/layout";
 import { NotFound } from "../../ui/NotFound";
 import { Table } from "../../ui/Table";
 import { Copyable, Meter, Name, Status } from "../../ui/values";
+import { Workloads } from "./Workloads";
 
 const odds = (tower: Tower) => `${Math.round(tower.odds * 100)}%`;
 
@@ -122,7 +123,7 @@ function Growth({ operator }: { operator: string }) {
   );
 }
 
-export function NodePage({ name, zone }: { name: string; zone: Zone }) {
+export function NodePage({ name, zone, session }: { name: string; zone: Zone; session?: Session }) {
   const parent: [string, string] = ["Nodes", link("nodes")];
   return (
     <Loaded from={usePoll<Election>("/market/towers")}>
@@ -143,6 +144,13 @@ export function NodePage({ name, zone }: { name: string; zone: Zone }) {
                 ["Election odds", odds(tower), `In the draw in ${untilElection(election)}`],
               ]}
             />
+            <Card title="Workloads">
+              {session && (session.administrator || [tower.owner, tower.operator].includes(session.user)) ? (
+                <Workloads node={name} />
+              ) : (
+                <p class="muted">Sign in with the wallet that owns this tower to see what runs on the node.</p>
+              )}
+            </Card>
             <Growth operator={tower.operator} />
             <Card title="Tower">
               <Facts

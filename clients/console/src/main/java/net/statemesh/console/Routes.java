@@ -20,6 +20,7 @@ import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.billing.NodeWorkloads;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.health.ZoneObserver;
 import net.statemesh.console.deploy.DeployRoutes;
@@ -50,16 +51,19 @@ import net.statemesh.machine.Parts;
 final class Routes implements HttpServer.Handler, AutoCloseable {
     private static final String BILLING = ConsoleNames.BILLING_PATH + "/";
     private static final String HISTORY = "/api/history/";
+    private static final String NODES = "/api/nodes/";
     private static final String MARKET = "/api/market/";
     private static final Pattern PUBLIC_BILLING = Pattern.compile(BILLING + "(v1/zone|v1/wallets/.*|payments/.*)");
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(10);
     private static final int MAX_PUBLIC_REQUESTS = 16;
     private static final int MAX_HEALTH_REQUESTS = 2;
+    private static final int MAX_NODE_REQUESTS = 4;
 
     private final Parts parts = new Parts();
     private final Semaphore publicBilling = new Semaphore(MAX_PUBLIC_REQUESTS);
     private final Permits descriptions = new Permits(MAX_PUBLIC_REQUESTS, "visitors");
     private final Permits reports = new Permits(MAX_HEALTH_REQUESTS, "health reports");
+    private final Permits nodes = new Permits(MAX_NODE_REQUESTS, "operators");
     private final ZoneAccess zone;
     private final StaticFiles files;
     private final Authenticator authenticator;
@@ -131,6 +135,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
             projects.serve(exchange, caller);
         } else if (path.equals("/api/health")) {
             exchange.send(health(caller));
+        } else if (path.startsWith(NODES)) {
+            exchange.send(nodes.call(() -> workloads(caller, path.substring(NODES.length()))));
         } else if (path.startsWith(BILLING)) {
             forward(exchange, "billing service", zone.billing(), BILLING, Optional.of(caller.token()));
         } else if (path.startsWith(HISTORY)) {
@@ -138,6 +144,16 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         } else {
             throw ConsoleErrors.notFound("such path");
         }
+    }
+
+    private JsonNode workloads(Caller caller, String node) {
+        if (!caller.administrator() && !zone.nodesOf(caller.account()).contains(node)) {
+            throw LoginErrors.error(
+                    ConsoleErrors.FORBIDDEN,
+                    "Only a node's operator may see what runs on it.",
+                    "sign in with the wallet that owns its tower");
+        }
+        return Json.MAPPER.valueToTree(NodeWorkloads.read(zone.own(), node));
     }
 
     private JsonNode health(Caller caller) {

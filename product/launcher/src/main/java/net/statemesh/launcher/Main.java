@@ -221,6 +221,9 @@ public final class Main {
                                 "Upgrade this node or edge machine to the zone's versions.",
                                 NodeUpgradeCommand::new),
                         NodeOperatorCommands.set(),
+                        NodeOperatorCommands.workloads(),
+                        NodeOperatorCommands.pause(),
+                        NodeOperatorCommands.resume(),
                         NodeAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "leave", "Drain this machine and remove it from its zone.", NodeLeaveCommand::new),

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.block.catalog.VolumeState;
@@ -59,6 +60,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
 
     private final StorageConfig config;
     private final boolean sharesKernel;
+    private final LongSupplier capacityBytes;
     private final Parts parts = new Parts();
     private final Semaphore outdated = new Semaphore(0);
     private final CatalogClient catalog;
@@ -83,6 +85,14 @@ public final class StorageService implements AutoCloseable, MeterBinder {
 
     /** Starts the service, which polls {@code directory} for changes. */
     public StorageService(StorageConfig config, Supplier<Directory> directory, NodeMachine machine) throws IOException {
+        this(config, directory, machine, () -> Long.MAX_VALUE);
+    }
+
+    /** Starts a service that offers at most {@code capacityBytes} for replicas. */
+    public StorageService(
+            StorageConfig config, Supplier<Directory> directory, NodeMachine machine, LongSupplier capacityBytes)
+            throws IOException {
+        this.capacityBytes = capacityBytes;
         this.directory = directory;
         this.config = config;
         sharesKernel = machine.sharesKernel();
@@ -177,7 +187,7 @@ public final class StorageService implements AutoCloseable, MeterBinder {
         catalog.follow(directory.get());
         NodeReport report = new NodeReport(
                 config.address(),
-                copies.measurePlaceableBytes(sharesKernel),
+                Math.min(copies.measurePlaceableBytes(sharesKernel), copies.leftOf(capacityBytes.getAsLong())),
                 copies.syncMicros(),
                 copies.usedBytes(),
                 copies.failing(),

@@ -55,7 +55,9 @@ record Accounts(ZoneAccess zone, InstantSource clock) {
         if (settings.names(SignInSetting.BLOCKED).stream().anyMatch(blocked -> blocked.endsWith(person.subject))) {
             throw notAdmitted(name, "The zone administrator has blocked the user '" + name + "'.");
         }
-        if (!settings.isOn(SignInSetting.SELF_SERVICE) && !hasProject(name)) {
+        if (!settings.isOn(SignInSetting.SELF_SERVICE)
+                && !hasProject(name)
+                && zone.nodesOf(name).isEmpty()) {
             throw notAdmitted(
                     name, "The user '" + name + "' has no project, and this zone has no self-service projects.");
         }

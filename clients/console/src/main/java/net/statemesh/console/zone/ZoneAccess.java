@@ -5,9 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.cli.access.UserObjects;
@@ -26,6 +30,8 @@ public final class ZoneAccess implements AutoCloseable {
     private final ConsoleConfig config;
     private final Cached<ZoneSettings> settings = new Cached<>(CACHED, this::readSettings);
     private final Cached<Optional<URI>> billing = new Cached<>(CACHED, this::readBilling);
+    private final Cached<Map<String, Set<String>>> nodeOwners =
+            new Cached<>(CACHED, () -> NodeOwners.read(own(), settings().name(), chainUrl()));
     private @Nullable ApiClient own;
     private @Nullable BoundedHttpClient anonymous;
 
@@ -89,6 +95,16 @@ public final class ZoneAccess implements AutoCloseable {
     /** Returns the billing service's URL, or empty in a zone without billing. */
     public Optional<URI> billing() {
         return billing.get();
+    }
+
+    /** Returns the nodes that a user operates. Only a wallet can have any. */
+    public Set<String> nodesOf(String user) {
+        return !UserNames.isWallet(user)
+                ? Set.of()
+                : nodeOwners.get().entrySet().stream()
+                        .filter(node -> node.getValue().contains(user))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
     }
 
     public Optional<String> chainUrl() {

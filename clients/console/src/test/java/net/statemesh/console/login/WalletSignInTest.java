@@ -3,14 +3,18 @@ package net.statemesh.console.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import net.statemesh.api.Labels;
 import net.statemesh.cli.access.Secrets;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.client.SignedText;
 import net.statemesh.console.TestBrowser;
 import net.statemesh.console.TestBrowser.Response;
@@ -57,6 +61,29 @@ class WalletSignInTest {
                 .doesNotContain("Domain");
         assertRefused(signIn(browser, message, key), "it was used before");
         assertRefused(signIn(browser, message.replace("moves no money", "is new"), key), "it was used before");
+    }
+
+    @Test
+    void operatorWithoutAProjectSeesOnlyTheirOwnNode() {
+        console.set("selfService=false");
+        Map<String, String> keys = Map.of("mine", address, "theirs", "0x" + "ab".repeat(20));
+        keys.forEach((name, nodeKey) -> {
+            ObjectNode node = TokenAccounts.object("v1", "Node", name);
+            node.withObject("/metadata/labels").put(Labels.NODE_KEY, nodeKey);
+            console.administrator().create(ApiPaths.nodes(), node);
+        });
+        try {
+            TestConsole.eventually(
+                    () -> assertThat(console.zone().nodesOf(address)).containsExactly("mine"));
+            browser.get("/api/nodes/mine").expect(401);
+            signIn(browser, challenge(address), key).expect(200);
+
+            assertThat(browser.get("/api/nodes/mine").expect(200).at("/node")).isEqualTo("mine");
+            browser.get("/api/nodes/theirs").expect(403);
+            console.signedIn(console.name("user")).get("/api/nodes/mine").expect(403);
+        } finally {
+            keys.keySet().forEach(name -> console.administrator().delete(ApiPaths.node(name)));
+        }
     }
 
     @Test

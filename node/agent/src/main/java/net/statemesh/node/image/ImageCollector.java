@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.cri.ContainerRuntime;
+import net.statemesh.node.cri.CriChannel;
+import net.statemesh.node.cri.CriRuntime;
 import net.statemesh.node.cri.ImageView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,15 +29,37 @@ public final class ImageCollector {
 
     private final ContainerRuntime runtime;
     private final Clock clock;
-    private final Map<String, Instant> lastUsed = new HashMap<>();
+    private final Map<String, Instant> lastUsed;
 
     public ImageCollector(ContainerRuntime runtime, Clock clock) {
+        this(runtime, clock, new HashMap<>());
+    }
+
+    private ImageCollector(ContainerRuntime runtime, Clock clock, Map<String, Instant> lastUsed) {
+        this.lastUsed = lastUsed;
         this.runtime = runtime;
         this.clock = clock;
     }
 
+    /** Treats an operator's limit as the size of the disk. The caller keeps {@code lastUsed} between calls. */
+    public static void collectWithin(Path socket, Map<String, Instant> lastUsed, long limitBytes, long usedBytes) {
+        try (CriChannel channel = CriChannel.open(socket)) {
+            ImageCollector collector = new ImageCollector(new CriRuntime(channel), Clock.systemUTC(), lastUsed);
+            Instant now = collector.clock.instant();
+            ImageCollection.toRemove(collector.inventory(now), limitBytes, usedBytes, now)
+                    .forEach(collector::remove);
+        }
+    }
+
     public void collect() {
         Instant now = clock.instant();
+        ImageCollection.Inventory inventory = inventory(now);
+        for (String mountPoint : runtime.imageFileSystems()) {
+            collect(inventory, mountPoint, now);
+        }
+    }
+
+    private ImageCollection.Inventory inventory(Instant now) {
         Set<String> inUse = new HashSet<>(runtime.imagesInUse());
         runtime.sandboxImage().ifPresent(inUse::add);
         List<ImageView> images = runtime.images();
@@ -43,9 +67,7 @@ public final class ImageCollector {
         images.forEach(image ->
                 lastUsed.compute(image.id(), (_, known) -> known == null || inventory.isUsed(image) ? now : known));
         lastUsed.keySet().retainAll(images.stream().map(ImageView::id).toList());
-        for (String mountPoint : runtime.imageFileSystems()) {
-            collect(inventory, mountPoint, now);
-        }
+        return inventory;
     }
 
     private void collect(ImageCollection.Inventory inventory, String mountPoint, Instant now) {

@@ -102,6 +102,7 @@ final class NodeProgram implements Program {
         try (RoleLife life = new RoleLife();
                 Daemon _ = HealthAssembly.onNode(folder, state.grant().name());
                 Daemon _ = UpgradePoller.start();
+                Daemon _ = DiskLimit.start();
                 KubeletFence fence = new KubeletFence(ContainerdPaths.SOCKET);
                 ApiBalancer balancer =
                         new ApiBalancer(NodeFolder.API_PORT, state.zone().inMesh(NodeFolder.API_PORT));

@@ -68,7 +68,11 @@ public final class SettingsPublisher {
     private String wanted() throws IOException {
         boolean isExhausted = Files.exists(paths.network().resolve(OperatorSettings.TRAFFIC_EXHAUSTED));
         return OperatorSettings.read(paths.node().settings())
-                .with(Map.of(OperatorSettings.TRAFFIC_EXHAUSTED, isExhausted ? "true" : ""))
+                .with(Map.of(
+                        OperatorSettings.TRAFFIC_EXHAUSTED,
+                        isExhausted ? "true" : "",
+                        OperatorSettings.DISK_STATE,
+                        DiskLimit.usage(paths).map(DiskLimit.Usage::state).orElse("")))
                 .published();
     }
 }

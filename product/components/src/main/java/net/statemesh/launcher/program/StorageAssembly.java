@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import net.statemesh.api.volume.StoragePlaces;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.StatusPages.Page;
 import net.statemesh.identity.PodAccount;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.KubeconfigAccess;
 import net.statemesh.launcher.role.RoleClient;
@@ -112,7 +114,7 @@ final class StorageAssembly {
                     }
                     return RELOAD_INTERVAL;
                 })) {
-            serve(settings, enrolment, life);
+            serve(settings, enrolment, life, () -> DiskLimit.volumeCapacityBytes(NodePaths.MACHINE));
         }
     }
 
@@ -123,7 +125,7 @@ final class StorageAssembly {
                 Enrolment enrolment = settings.enroll(
                         () -> new KubernetesClientBuilder().withConfig(access).build(),
                         Path.of(StoragePlaces.DATA_FOLDER))) {
-            serve(settings, enrolment, life);
+            serve(settings, enrolment, life, () -> Long.MAX_VALUE);
         }
     }
 
@@ -149,12 +151,12 @@ final class StorageAssembly {
                         Set.of(IOException.class, KubernetesClientException.class, ExecutionException.class),
                         () -> VolumesAssembly.runTerm(machine, client, term));
                 Enrolment enrolment = settings.enroll(connect, home.resolve(VOTER_FOLDER))) {
-            serve(settings, enrolment, life);
+            serve(settings, enrolment, life, () -> Long.MAX_VALUE);
         }
     }
 
     /** Runs until the process is signalled, or must restart for a new certificate. */
-    private static void serve(Settings settings, Enrolment enrolment, RoleLife life)
+    private static void serve(Settings settings, Enrolment enrolment, RoleLife life, LongSupplier capacityBytes)
             throws IOException, InterruptedException {
         Path folder = enrolment.await();
         StorageConfig config = new StorageConfig(
@@ -168,7 +170,8 @@ final class StorageAssembly {
                 enrolment.credentials(),
                 enrolment.directory().all(),
                 enrolment.directory().controllerAddress());
-        try (StorageService service = new StorageService(config, enrolment::directory, settings.machine());
+        try (StorageService service =
+                        new StorageService(config, enrolment::directory, settings.machine(), capacityBytes);
                 Parts _ = RolePages.serve(
                         Transport.socket(config.statusAddress()),
                         Map.of(

@@ -96,6 +96,16 @@ public final class Copies implements AutoCloseable {
         return Math.max(0, measureFreeBytes() - marginBytes);
     }
 
+    /** Returns what the replicas leave of an operator's limit. It restricts placement, but never a write. */
+    public long leftOf(long capacityBytes) {
+        return Math.max(
+                0,
+                capacityBytes
+                        - usedBytes().values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum());
+    }
+
     public Map<String, Long> usedBytes() {
         return byVolume(CopyWorker::usedBytes);
     }
