@@ -12,6 +12,7 @@ import net.statemesh.cli.CommandEntry;
 import net.statemesh.cli.Commands;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.output.ErrorPage;
+import net.statemesh.launcher.command.AbuseTraceCommand;
 import net.statemesh.launcher.command.ChainGenesisCommand;
 import net.statemesh.launcher.command.ChainJoinCommand;
 import net.statemesh.launcher.command.ChainPublishCommand;
@@ -170,6 +171,11 @@ public final class Main {
                         "files",
                         "",
                         CommandEntry.leaf("mount", "Mount a file system on this machine.", FilesMountCommand::new)),
+                CommandEntry.group(
+                        "abuse",
+                        "Handle complaints about traffic from the zone.",
+                        CommandEntry.leaf(
+                                "trace", "Find the project that opened a connection.", AbuseTraceCommand::new)),
                 HostCommands.entry(),
                 MeshCommands.entry(),
                 CommandEntry.group(
