@@ -49,6 +49,7 @@ import net.statemesh.launcher.command.ZoneChartCommand;
 import net.statemesh.launcher.command.ZoneControlCommands;
 import net.statemesh.launcher.command.ZoneCreateCommand;
 import net.statemesh.launcher.command.ZoneEdgeCommands;
+import net.statemesh.launcher.command.ZoneEgressCommands;
 import net.statemesh.launcher.command.ZoneFolderCommand;
 import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
@@ -192,6 +193,7 @@ public final class Main {
                         ZoneControlCommands.entry(),
                         ZoneRotateCommands.entry(),
                         ZoneEdgeCommands.entry(),
+                        ZoneEgressCommands.entry(),
                         ZoneAlertsCommands.entry(),
                         CommandEntry.leaf(
                                 "backup",

@@ -4,6 +4,7 @@ package net.statemesh.acceptance.journeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import net.statemesh.acceptance.Actor;
@@ -70,6 +71,9 @@ final class EgressJourney extends Journey {
     @Override
     void verify() {
         awaitSource(FIXED);
+        String trace = "statemesh abuse trace -o json " + call().replace(' ', ':') + " " + Instant.now();
+        JsonNode found = admin.on(Setup.CONTROL_MACHINE, trace).json();
+        assertThat(found.path("project").asText()).isEqualTo(customer.name());
         assertThat(json(admin, "zone", "egress", "status")
                         .path("addresses")
                         .path(customer.name())
