@@ -116,6 +116,8 @@ class ImagePullsTest implements IsolatedScenario {
         containerd = startContainerd(service);
         assertThat(routesTo(ZONE)).isEmpty();
         assertThat(new CriRuntime(channel).image(ZONE + "/private")).isPresent();
+        String run = "ctr -a %s -n k8s.io run --rm --cgroup '' %s/private:latest pulls-test /busybox true";
+        shell(run.formatted(ContainerdPaths.SOCKET, ZONE));
 
         containerd.destroyForcibly().waitFor();
         Files.delete(paths.node().path().resolve("pull-firewall.nft"));
@@ -195,7 +197,7 @@ class ImagePullsTest implements IsolatedScenario {
 
     /** Returns the digest of the image's layer. */
     private String publish(String name) throws IOException {
-        shell("cd %1$s; echo secret > file; tar cf %2$s.tar file; gzip < %2$s.tar > %2$s.tgz".formatted(root, name));
+        shell("cd %1$s; tar cf %2$s.tar -C /bin busybox; gzip < %2$s.tar > %2$s.tgz".formatted(root, name));
         Path layer = root.resolve(name + ".tgz");
         String digest = Sha256.of(layer);
         pages.put(
