@@ -38,7 +38,7 @@ interface Props {
 export function Routes({ place, zone, session, projects }: Props) {
   const [section = "projects", first, second] = place.path;
   if (section === "zones") return <Zones />;
-  if (section === "nodes") return first ? <NodePage name={first} zone={zone} /> : <Nodes zone={zone} session={session} />;
+  if (section === "nodes") return first ? <NodePage name={first} zone={zone} session={session} /> : <Nodes zone={zone} session={session} />;
   if (section === "earnings") return <Earnings zone={zone} owner={first ?? session?.wallet ?? undefined} />;
   if (section === "chain" && first === "blocks" && second) return <BlockPage id={second} />;
   if (section === "chain" && first === "transactions" && second) return <TransactionPage hash={second} />;

@@ -24,7 +24,9 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.certificate.DomainController;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
+import net.statemesh.zone.drain.PauseController;
 import net.statemesh.zone.drain.Rebalancer;
+import net.statemesh.zone.drain.RefusalController;
 import net.statemesh.zone.election.ElectionController;
 import net.statemesh.zone.election.Evacuation;
 import net.statemesh.zone.election.NodeSetSource;
@@ -124,6 +126,10 @@ final class Controllers implements AutoCloseable {
         if (chain != null) {
             parts.keep(new ElectionController(guarded, cache, view.settings(), chain, seats));
             parts.keep(new SeatMarks(guarded, cache, seats, events, clock));
+        }
+        if (runsWorkloads) {
+            parts.keep(new RefusalController(guarded, cache, events, clock));
+            parts.keep(new PauseController(guarded, cache, seats::of, clock));
         }
         Evacuation evacuation = parts.keep(
                 new Evacuation(cache, seats, owners, owner -> requeueAfter.accept(owner, Duration.ZERO), clock));
