@@ -49,6 +49,16 @@ spec:
                 - "Low"
                 - "Normal"
                 type: "string"
+              isolation:
+                description: "Isolation of new pods from their nodes. Auto uses user\
+                  \ namespaces where nodes support them. Absent means Auto, or None\
+                  \ for a project of an earlier release."
+                enum:
+                - "Auto"
+                - "None"
+                - "Sandbox"
+                - "UserNamespace"
+                type: "string"
               owner:
                 description: "User name or wallet address of the owner. Without it,\
                   \ only administrators have access."
@@ -133,6 +143,22 @@ spec:
                       \ volumes, in bytes."
                     pattern: "^\\+?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
                     x-kubernetes-int-or-string: true
+                type: "object"
+              suspension:
+                description: "Stops the project's workloads, routes and buckets, and\
+                  \ keeps its data."
+                properties:
+                  reason:
+                    description: "Explanation that the project's members see."
+                    maxLength: 500
+                    minLength: 1
+                    type: "string"
+                  since:
+                    description: "Time of the suspension, in RFC 3339."
+                    maxLength: 40
+                    type: "string"
+                required:
+                - "reason"
                 type: "object"
             type: "object"
           status:
