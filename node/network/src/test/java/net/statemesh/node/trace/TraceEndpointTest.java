@@ -4,6 +4,7 @@ package net.statemesh.node.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ class TraceEndpointTest {
     }
 
     private static Findings ask(String response) throws IOException {
-        try (SmallHttpServer _ = SmallHttpServer.at(new InetSocketAddress("127.0.0.1", ConnectionLog.PORT))
+        try (SmallHttpServer _ = SmallHttpServer.at(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), ConnectionLog.PORT))
                 .start(Map.of("/trace", _ -> SmallHttpServer.Response.json(200, response)))) {
             return Objects.requireNonNull(
                     TraceEndpoint.ask(Map.of("node", "127.0.0.1"), new TraceQuery("192.0.2.1", 1, "", 0, 3, 1))
