@@ -44,6 +44,13 @@ use_oldest_binaries() {
   [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.oldest=$binaries")
 }
 
+# User namespaces need containerd 2, which no stable release of Debian has.
+use_current_runtime() {
+  local binaries
+  binaries=$(upstream_runtime_suite=forky upstream_binaries)
+  [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.runtime=$binaries")
+}
+
 use_release() {
   local release
   release=$(packaged_release) || exit
@@ -74,6 +81,7 @@ suite() {
   [ -n "$resume" ] || [ $# -gt 0 ] || rm -rf "$results"
   [[ $classes != *UpgradeTest* ]] || use_release
   [[ $classes != *RollingUpgradeTest* ]] || use_oldest_binaries
+  [[ $classes != *UntrustedCodeTest* ]] || use_current_runtime
   [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* && $classes != *PackageUpgradeTest* ]] || use_machine_image
   while read -r folder class; do
     count=$((count + 1))

@@ -103,6 +103,7 @@ public final class EmbeddedZone implements Zone {
         List<String> all = new ArrayList<>(List.of(options));
         all.add("--engine=kubernetes");
         Optional.ofNullable(System.getProperty("statemesh.binaries"))
+                .filter(_ -> all.stream().noneMatch(option -> option.startsWith("--binaries=")))
                 .ifPresent(folder -> all.add("--binaries=" + folder));
         return all.toArray(String[]::new);
     }

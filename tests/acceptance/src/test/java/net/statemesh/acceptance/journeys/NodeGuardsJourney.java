@@ -21,7 +21,7 @@ final class NodeGuardsJourney extends Journey {
             verify();
             pullFromLan();
         } finally {
-            setup.admin().ok("projects", "delete", customer.name(), "--yes");
+            setup.admin().kubectl("delete", "project", customer.name(), "--wait=false");
         }
     }
 

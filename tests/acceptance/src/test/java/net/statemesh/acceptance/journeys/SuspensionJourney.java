@@ -3,14 +3,22 @@ package net.statemesh.acceptance.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import net.statemesh.acceptance.Actor;
+import net.statemesh.acceptance.BucketClient;
 import net.statemesh.acceptance.Shell;
 
 /** The administrator suspends and resumes a project, revokes its owner, and deletes it. */
 final class SuspensionJourney extends Journey {
+    private static final Duration PROMISE = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
     private final Actor admin = customer.admin();
     private final String project = customer.name();
     private String url = "";
+    private String object = "";
 
     SuspensionJourney(Customer customer) {
         super(customer);
@@ -20,12 +28,15 @@ final class SuspensionJourney extends Journey {
     void perform() {
         url = deployPage("site", "offer", "--volume=data:/data:320Mi");
         exec(owner(), "site", "echo kept >/data/note; busybox sync /data/note").succeeded();
+        publishObject();
         leaveTerminatingPod();
+
+        suspendWithinThePromise();
 
         admin.ok("projects", "suspend", project, "--reason=Phishing", Shell.LONG_TIMEOUT);
 
         assertThat(runningPods()).isBlank();
-        eventually(() -> assertThat(owner().curl(url, "--fail").exitCode()).isNotZero());
+
         assertThat(owner().statemesh("projects", "list").all()).contains("Suspended", "Phishing");
         assertThat(owner().statemesh("projects", "resume", project).exitCode()).isNotZero();
 
@@ -37,7 +48,40 @@ final class SuspensionJourney extends Journey {
     @Override
     void verify() {
         awaitPage(url, "offer");
+        awaitPage(object, "flyer");
         assertThat(exec(owner(), "site", "cat /data/note").succeeded()).contains("kept");
+    }
+
+    private void publishObject() {
+        owner().ok("buckets", "create", "flyers", Shell.LONG_TIMEOUT);
+        BucketClient client = BucketClient.of(owner(), project, "flyers", "default");
+        client.aws("s3", "cp", write("flyer", "flyer").toString(), "s3://flyers/flyer")
+                .succeeded();
+        object = client.aws("s3", "presign", "s3://flyers/flyer").succeeded().strip();
+        verify();
+    }
+
+    /** The host's process table shows what still runs, whatever the nodes report. */
+    private void suspendWithinThePromise() {
+        String pods = owner().kubectl("get", "pods", "-o", "jsonpath={.items[*].metadata.uid}")
+                .succeeded()
+                .strip()
+                .replace(' ', '|');
+        String[] listProcesses = {"-c", "grep -lsE \"$0\" /proc/[0-9]*/cgroup", pods};
+        assertThat(admin.run("sh", listProcesses).out()).isNotBlank();
+
+        Instant start = Instant.now();
+        admin.kubectl("patch", "project", project, "--type=merge", "-p", "spec: {suspension: {reason: Spam}}")
+                .succeeded();
+        eventually(
+                POLL_INTERVAL,
+                () -> assertThat(List.of(url, object))
+                        .noneMatch(each -> owner().curl(each, "--fail").exitCode() == 0));
+        eventually(
+                POLL_INTERVAL, () -> assertThat(admin.run("sh", listProcesses).out()).isBlank());
+        Duration taken = Duration.between(start, Instant.now());
+        System.out.println("The suspension took " + taken.toMillis() + " ms.");
+        assertThat(taken).isLessThanOrEqualTo(PROMISE);
     }
 
     /** The kubelet would wait a day for this pod. */
@@ -64,6 +108,7 @@ final class SuspensionJourney extends Journey {
 
     private void removeCustomer() {
         owner().ok("tokens", "create", "ci", "--app=site");
+        owner().ok("buckets", "delete", "flyers", "--force", "--yes");
         // The deletion would otherwise wait for the Job's grace period.
         admin.ok("projects", "suspend", project, "--reason=Closed", Shell.LONG_TIMEOUT);
         owner().ok("apps", "delete", "site", "--volumes", "--yes");
@@ -71,7 +116,7 @@ final class SuspensionJourney extends Journey {
 
         assertThat(admin.statemesh("users", "revoke", project).all()).contains("deploy token ci");
 
-        admin.ok("projects", "delete", project, "--yes", Shell.LONG_TIMEOUT);
+        admin.kubectl("delete", "project", project).succeeded();
         assertThat(admin.statemesh("projects", "create", project, "--owner=eve").all())
                 .contains("SM-PROJECT-005");
     }
