@@ -53,8 +53,9 @@ final class EgressProgram implements Program {
         if (!(place instanceof Placement.OnControlMachine(ControlMachine machine))) {
             return List.of();
         }
-        return List.of(definition(
-                        machine.record().range(), machine.meshAddress(), machine.kubeconfig(NAME), machine.home(NAME))
+        Path kubeconfig = machine.folder().pki().resolve(NAME + ".kubeconfig");
+        return List.of(definition(machine.record().range(), machine.meshAddress(), kubeconfig, machine.home(NAME))
+                .configuredBy(kubeconfig, () -> machine.kubeconfig(NAME))
                 .identities(
                         List.of(ZoneIdentity.client(NAME, new Subject("statemesh:egress", SystemNames.INGRESS_GROUP))))
                 .manifests(EgressGateway::roles));
