@@ -12,6 +12,8 @@ import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.machine.EgressTraffic;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.SystemProgram;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The interface and the nftables table of either end. WireGuard accepts Internet addresses from only one peer, so
@@ -26,8 +28,10 @@ public final class EgressTunnel {
     private static final String DEVICE = EgressTraffic.INTERFACE;
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
     private static final int MTU_BYTES = 1360;
+    private static final int COALESCING_NANOS = 200_000;
     private static final int MAX_OUTPUT_BYTES = 64 << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger LOG = LoggerFactory.getLogger(EgressTunnel.class);
 
     private EgressTunnel() {}
 
@@ -48,6 +52,7 @@ public final class EgressTunnel {
                         DEVICE, PORT, zone.range(), zone.control(), address, EgressTraffic.MARK, TABLE, chains));
         if (!exists()) {
             run("ip link add %s type vxlan external gpe dstport %s".formatted(DEVICE, PORT), "");
+            coalesceSegments();
         }
         // Loose source validation needs an interface with an address.
         Files.writeString(SETTINGS.resolve(DEVICE).resolve("rp_filter"), "2");
@@ -55,6 +60,21 @@ public final class EgressTunnel {
         run(
                 "ip -batch -",
                 "address replace %1$s dev %2$s\nlink set %2$s mtu %3$s up\n".formatted(address, DEVICE, MTU_BYTES));
+    }
+
+    /**
+     * wireguard-go delivers packets one by one, so the kernel merges TCP segments only if it may wait for the next. The
+     * mounted sysfs can belong to another network namespace.
+     */
+    private static void coalesceSegments() {
+        try {
+            run(
+                    "unshare --mount sh -e",
+                    "mount -t sysfs sysfs /sys/class; echo %s >/sys/class/class/net/%s/gro_flush_timeout"
+                            .formatted(COALESCING_NANOS, DEVICE));
+        } catch (IOException e) {
+            LOG.warn("the egress tunnel works without receive offload: {}", e.getMessage());
+        }
     }
 
     static boolean exists() {
