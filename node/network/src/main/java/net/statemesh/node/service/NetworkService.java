@@ -302,6 +302,10 @@ public final class NetworkService implements AutoCloseable {
                     : NOT_SYNCED;
             throw new StateMeshException(NodeErrors.NETWORK, why, List.of(), List.of());
         }
+        // A kubelet finishes starting a pod before it notices the deletion.
+        if (!OverduePods.mayRun(pod.get())) {
+            throw new StateMeshException(NodeErrors.NETWORK, "the pod has been deleted.", List.of(), List.of());
+        }
         NodeApi api = Objects.requireNonNull(currentApi);
         StatefulPods.requireCurrent(pod.get(), api);
         assignProjects(); // deletes what an earlier pod has left at this address

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.service;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,9 +16,9 @@ import net.statemesh.api.project.Suspension;
  * pod that is already terminating (kubernetes/kubernetes#83916), so an owner could otherwise outlast a suspension.
  */
 final class OverduePods {
-    static final Duration INTERVAL = Duration.ofSeconds(1);
+    static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** The kubelet gets two intervals to stop a pod itself. */
+    /** Two intervals cover the grace period. */
     private static final int TOLERATED_CHECKS = 2;
 
     private Map<String, Integer> checks = Map.of();
@@ -27,10 +26,8 @@ final class OverduePods {
     /** Returns the IDs of the sandboxes to stop. One thread calls it once in each interval. */
     List<String> check(Stream<Sandboxes.Sandbox> live, Collection<Pod> pods) {
         Set<String> allowed = pods.stream()
-                .map(Pod::getMetadata)
-                .filter(pod -> pod.getDeletionGracePeriodSeconds() == null
-                        || pod.getDeletionGracePeriodSeconds() > Suspension.GRACE_SECONDS)
-                .map(ObjectMeta::getUid)
+                .filter(OverduePods::mayRun)
+                .map(pod -> pod.getMetadata().getUid())
                 .collect(Collectors.toSet());
         checks = live.filter(sandbox -> !allowed.contains(sandbox.podUid()))
                 .collect(Collectors.toMap(Sandboxes.Sandbox::id, sandbox -> checks.getOrDefault(sandbox.id(), 0) + 1));
@@ -38,5 +35,10 @@ final class OverduePods {
                 .filter(each -> each.getValue() > TOLERATED_CHECKS)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    static boolean mayRun(Pod pod) {
+        Long graceSeconds = pod.getMetadata().getDeletionGracePeriodSeconds();
+        return graceSeconds == null || graceSeconds > Suspension.GRACE_SECONDS;
     }
 }
