@@ -23,6 +23,7 @@ import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.egress.EgressGateway;
 import net.statemesh.node.service.Preconditions;
+import net.statemesh.node.state.PrivateFiles;
 import net.statemesh.node.trace.ConnectionLog;
 
 /** The egress gateway of a control or edge machine. It is idle until the administrator enables it. */
@@ -54,7 +55,11 @@ final class EgressProgram implements Program {
             return List.of();
         }
         Path kubeconfig = machine.folder().pki().resolve(NAME + ".kubeconfig");
-        return List.of(definition(machine.record().range(), machine.meshAddress(), kubeconfig, machine.home(NAME))
+        return List.of(definition(
+                        machine.record().range(),
+                        machine.meshAddress(),
+                        kubeconfig,
+                        machine.folder().root().resolve(NAME))
                 .configuredBy(kubeconfig, () -> machine.kubeconfig(NAME))
                 .identities(
                         List.of(ZoneIdentity.client(NAME, new Subject("statemesh:egress", SystemNames.INGRESS_GROUP))))
@@ -89,13 +94,14 @@ final class EgressProgram implements Program {
     }
 
     private static void run(RoleOptions options) throws IOException, InterruptedException {
+        Path state = PrivateFiles.directory(options.file("--state"));
         ZoneAddresses zone = ZoneAddresses.parse("--range", options.required("--range"));
         Ipv4Range address = NetworkOptions.range(options, "--address");
         Preconditions.awaitMeshAddress(address);
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = KubeconfigAccess.client(options);
                 ConnectionLog log = ConnectionLog.start(
-                        options.file("--state").resolve("connections"), zone.range(), address, zone.control());
+                        state.resolve(ConnectionLog.FOLDER), zone.range(), address, zone.control());
                 EgressGateway gateway = new EgressGateway(zone, address, client, log::assign);
                 Daemon _ = Meters.inGateway(client, gateway)) {
             life.untilSignalled();
