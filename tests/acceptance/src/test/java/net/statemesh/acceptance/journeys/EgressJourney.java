@@ -53,9 +53,9 @@ final class EgressJourney extends Journey {
         undo.push(() -> admin.statemesh("zone", "egress", "disable", "--yes"));
         admin.ok("zone", "egress", "enable");
 
-        // The route keeps the test's packets inside the zone, whatever the node does.
-        undo.push(() -> admin.on(node, "statemesh node set --egress direct; ip route delete unreachable " + SERVER));
-        admin.on(node, "ip route add unreachable " + SERVER + " && statemesh node set --egress zone")
+        // The rule keeps the test's packets inside the zone, whatever the node does.
+        undo.push(() -> admin.on(node, "statemesh node set --egress direct; ip rule delete prohibit to " + SERVER));
+        admin.on(node, "ip rule add priority 32000 prohibit to " + SERVER + " && statemesh node set --egress zone")
                 .succeeded();
         awaitSource(GATEWAY);
 

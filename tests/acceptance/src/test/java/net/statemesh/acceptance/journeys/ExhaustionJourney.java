@@ -9,7 +9,8 @@ import net.statemesh.load.SteadyRequests;
 
 /** A pod uses up each of its limits, while a replica of another project serves on the same node. */
 final class ExhaustionJourney extends Journey {
-    private static final String EXHAUST = "busybox install $(busybox find / -xdev -name exhaust) /tmp/run; /tmp/run ";
+    private static final String EXHAUST =
+            "cat $(busybox find / -xdev -name exhaust) >/tmp/run; busybox chmod +x /tmp/run; /tmp/run ";
 
     private final Actor neighbour = customer.sibling("next").register().actor();
     private String node = "";

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.acceptance.Actor;
+import net.statemesh.acceptance.Replicas;
 
 /** Two projects cannot reach each other until one of them applies a NetworkPolicy, which opens only one direction. */
-final class IsolationJourney extends Journey {
+final class IsolationJourney extends Journey implements Journey.WithFinish {
     private static final String POLICY = """
             apiVersion: networking.k8s.io/v1
             kind: NetworkPolicy
@@ -19,6 +20,7 @@ final class IsolationJourney extends Journey {
             """;
 
     private final Customer neighbour;
+    private String url = "";
 
     IsolationJourney(Customer customer) {
         super(customer);
@@ -28,7 +30,7 @@ final class IsolationJourney extends Journey {
     @Override
     void perform() {
         neighbour.register();
-        deployPage("visitor", "visitor");
+        url = deployPage("visitor", "visitor");
         deployPage(neighbour.actor(), "vault", "vault");
         assertThat(json(owner(), "projects", "usage"))
                 .as("the image counts against the default quota")
@@ -56,6 +58,17 @@ final class IsolationJourney extends Journey {
         String visitor = address(owner(), "visitor");
         assertThat(fetch(owner(), "visitor", visitor)).isEqualTo("visitor");
         assertThat(fetch(neighbour.actor(), "vault", visitor, DENIAL_SECONDS)).isEqualTo("denied");
+    }
+
+    /** The administrator suspends one project, and lifts the suspension. */
+    @Override
+    public void finish() {
+        setup.admin().ok("projects", "suspend", customer.name(), "--reason=Phishing", "--no-wait");
+        eventually(() -> assertThat(Replicas.ready(owner(), "visitor")).isEmpty());
+        eventually(() -> assertThat(owner().curl(url).out()).isNotEqualTo("visitor"));
+        assertThat(owner().statemesh("projects", "list").all()).contains("Suspended", "Phishing");
+        setup.admin().ok("projects", "resume", customer.name());
+        awaitPage(url, "visitor");
     }
 
     private static String address(Actor actor, String application) {

@@ -78,7 +78,8 @@ final class SuspensionJourney extends Journey {
                 () -> assertThat(List.of(url, object))
                         .noneMatch(each -> owner().curl(each, "--fail").exitCode() == 0));
         eventually(
-                POLL_INTERVAL, () -> assertThat(admin.run("sh", listProcesses).out()).isBlank());
+                POLL_INTERVAL,
+                () -> assertThat(admin.run("sh", listProcesses).out()).isBlank());
         Duration taken = Duration.between(start, Instant.now());
         System.out.println("The suspension took " + taken.toMillis() + " ms.");
         assertThat(taken).isLessThanOrEqualTo(PROMISE);

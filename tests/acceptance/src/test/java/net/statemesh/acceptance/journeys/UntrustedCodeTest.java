@@ -69,6 +69,9 @@ class UntrustedCodeTest {
         try (Journey journey =
                 factory.apply(setup.customer(Capability.ISOLATION).sibling(name).register())) {
             Journeys.timed(name, journey::perform);
+        } catch (Exception | AssertionError e) {
+            System.out.println(name + " FAILED: " + e);
+            throw e;
         }
     }
 }
