@@ -30,6 +30,8 @@ public record CertificateRenewal(ControlPlane plane) {
         try {
             return Files.exists(unfinished(machine))
                     || names(machine).stream()
+                            // The upgrade issues the first certificate of a new component, in the machine's turn.
+                            .filter(name -> Files.exists(folder.certificate(name)) || Files.exists(folder.key(name)))
                             .map(name -> Identity.load(folder.certificate(name), folder.key(name)))
                             .anyMatch(identity -> (hasTurn && identity.expiresSoon(now))
                                     || now.plus(URGENT)
