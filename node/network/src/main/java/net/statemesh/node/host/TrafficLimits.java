@@ -62,7 +62,13 @@ public final class TrafficLimits {
             Files.deleteIfExists(marker);
         } else if (!Files.exists(marker)) {
             LOG.warn("the machine has used {} of {} bytes this month, so its replicas move away", used.bytes(), limit);
-            Files.setLastModifiedTime(Files.createFile(marker), FileTime.from(now));
+            try {
+                Files.setLastModifiedTime(Files.createFile(marker), FileTime.from(now));
+            } catch (IOException e) {
+                // A full disk must not lift the limits.
+                install(rules(used.bytes() >= limit, settings.bandwidthBitsPerSecond()));
+                throw e;
+            }
             saved = null;
         }
         boolean isCutOff = used.bytes() >= limit
