@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * unavailable.
  */
 final class NodeWatches implements AutoCloseable {
-    /** The page size of list requests. */
+    /** The page size of list requests. Without one, an API server may respond from a stale cache. */
     private static final long PAGE = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatches.class);
@@ -51,6 +51,7 @@ final class NodeWatches implements AutoCloseable {
         SharedIndexInformer<Pod> informer = client.pods()
                 .inAnyNamespace()
                 .withField("spec.nodeName", nodeName)
+                .withLimit(PAGE)
                 .runnableInformer(0);
         // The list is read and delivered under the same lock as the events, so that it never follows a newer event.
         Object lock = new Object();
@@ -95,7 +96,7 @@ final class NodeWatches implements AutoCloseable {
                         .inAnyNamespace()
                         .withLimit(PAGE)
                         .runnableInformer(0),
-                client.namespaces().runnableInformer(0),
+                client.namespaces().withLimit(PAGE).runnableInformer(0),
                 listener::policies);
     }
 

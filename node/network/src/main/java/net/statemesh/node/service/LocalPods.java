@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import net.statemesh.node.kube.NodeApi;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * it has listed all pods. The class is thread-safe.
  */
 final class LocalPods {
+    private final Set<String> forced = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Map<String, Pod> byName;
 
     boolean isListed() {
@@ -33,6 +35,15 @@ final class LocalPods {
                 .findAny();
     }
 
+    /** Returns those of these UIDs whose pods must stop at once. A pod that is merely absent, as after a restore, keeps its grace period. */
+    Set<String> forcedAmong(Set<String> running) {
+        all().stream()
+                .filter(pod -> !OverduePods.mayRun(pod))
+                .forEach(pod -> forced.add(pod.getMetadata().getUid()));
+        forced.retainAll(running);
+        return Set.copyOf(forced);
+    }
+
     /** The listener for one watch, which calls {@code onChange} after each change. */
     NodeApi.PodListener listener(Runnable onChange) {
         Map<String, Pod> watched = new ConcurrentHashMap<>();
@@ -45,6 +56,9 @@ final class LocalPods {
 
             @Override
             public void gone(Pod pod) {
+                if (!OverduePods.mayRun(pod)) {
+                    forced.add(pod.getMetadata().getUid());
+                }
                 watched.remove(Cache.metaNamespaceKeyFunc(pod));
                 onChange.run();
             }

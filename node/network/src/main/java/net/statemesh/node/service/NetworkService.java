@@ -196,7 +196,7 @@ public final class NetworkService implements AutoCloseable {
     public void stopOverduePods(Consumer<List<String>> stop) {
         OverduePods overdue = new OverduePods();
         parts.keep(Daemon.start("overdue-pods", Set.of(StateMeshException.class), () -> {
-            List<String> found = pods.isListed() ? overdue.check(sandboxes.live(), pods.all()) : List.of();
+            List<String> found = overdue.check(sandboxes.live().toList(), pods);
             if (!found.isEmpty()) {
                 stop.accept(found);
             }

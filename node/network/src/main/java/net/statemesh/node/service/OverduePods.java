@@ -3,12 +3,10 @@ package net.statemesh.node.service;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import net.statemesh.api.project.Suspension;
 
 /**
@@ -24,12 +22,11 @@ final class OverduePods {
     private Map<String, Integer> checks = Map.of();
 
     /** Returns the IDs of the sandboxes to stop. One thread calls it once in each interval. */
-    List<String> check(Stream<Sandboxes.Sandbox> live, Collection<Pod> pods) {
-        Set<String> allowed = pods.stream()
-                .filter(OverduePods::mayRun)
-                .map(pod -> pod.getMetadata().getUid())
-                .collect(Collectors.toSet());
-        checks = live.filter(sandbox -> !allowed.contains(sandbox.podUid()))
+    List<String> check(List<Sandboxes.Sandbox> live, LocalPods pods) {
+        Set<String> forced =
+                pods.forcedAmong(live.stream().map(Sandboxes.Sandbox::podUid).collect(Collectors.toSet()));
+        checks = live.stream()
+                .filter(sandbox -> forced.contains(sandbox.podUid()))
                 .collect(Collectors.toMap(Sandboxes.Sandbox::id, sandbox -> checks.getOrDefault(sandbox.id(), 0) + 1));
         return checks.entrySet().stream()
                 .filter(each -> each.getValue() > TOLERATED_CHECKS)

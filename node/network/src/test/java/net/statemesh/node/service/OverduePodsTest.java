@@ -14,30 +14,25 @@ class OverduePodsTest {
 
     @Test
     void onlySandboxesThatOutliveAnImmediateDeletionAreStopped() {
-        List<Pod> pods = List.of(pod("running", null), pod("draining", 30L), pod("suspended", 1L));
-        String[] live = {"running", "draining", "suspended", "forced"};
+        LocalPods pods = new LocalPods();
+        var watch = pods.listener(() -> {});
+        watch.listed(List.of(pod("running", null), pod("draining", 30L), pod("suspended", 1L)));
+        watch.gone(pod("forced", 0L));
+        watch.gone(pod("lost-in-a-restore", null));
+        List<Sandboxes.Sandbox> live = Stream.of(
+                        "running", "draining", "suspended", "forced", "lost-in-a-restore", "unknown")
+                .map(uid -> new Sandboxes.Sandbox("of-" + uid, uid, null))
+                .toList();
 
-        assertThat(check(pods, live)).isEmpty();
-        assertThat(check(pods, live)).isEmpty();
-        assertThat(check(pods, live)).containsExactlyInAnyOrder("of-suspended", "of-forced");
-    }
-
-    @Test
-    void podThatWasBrieflyUnknownKeepsRunning() {
-        check(List.of(), "new");
-        check(List.of(), "new");
-
-        assertThat(check(List.of(pod("new", null)), "new")).isEmpty();
-        assertThat(check(List.of(), "new")).isEmpty();
-    }
-
-    private List<String> check(List<Pod> pods, String... live) {
-        return overdue.check(Stream.of(live).map(uid -> new Sandboxes.Sandbox("of-" + uid, uid, null)), pods);
+        assertThat(overdue.check(live, pods)).isEmpty();
+        assertThat(overdue.check(live, pods)).isEmpty();
+        assertThat(overdue.check(live, pods)).containsExactlyInAnyOrder("of-suspended", "of-forced");
     }
 
     private static Pod pod(String uid, Long graceSeconds) {
         return new PodBuilder()
                 .withNewMetadata()
+                .withName(uid)
                 .withUid(uid)
                 .withDeletionGracePeriodSeconds(graceSeconds)
                 .endMetadata()
