@@ -116,8 +116,8 @@ class ImagePullsTest implements IsolatedScenario {
         containerd = startContainerd(service);
         assertThat(routesTo(ZONE)).isEmpty();
         assertThat(new CriRuntime(channel).image(ZONE + "/private")).isPresent();
-        String run = "ctr -a %s -n k8s.io run --rm --cgroup '' %s/private:latest pulls-test /busybox true";
-        shell(run.formatted(ContainerdPaths.SOCKET, ZONE));
+        shell("ctr -a %s -n k8s.io run --rm --cgroup '' %s/private:latest pulls-test /busybox true"
+                .formatted(ContainerdPaths.SOCKET, ZONE));
 
         containerd.destroyForcibly().waitFor();
         Files.delete(paths.node().path().resolve("pull-firewall.nft"));

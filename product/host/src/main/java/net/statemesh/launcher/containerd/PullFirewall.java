@@ -72,6 +72,14 @@ public final class PullFirewall {
         this.registryPorts = registryPorts;
     }
 
+    /** Returns whether this machine has a cgroup v2 hierarchy and a kernel that can match sockets. It changes nothing. */
+    public static boolean isSupported() {
+        String probe = "table inet statemesh-probe { chain probe { socket transparent 1; }; }";
+        return Stream.of("", "unified")
+                        .anyMatch(folder -> Files.exists(Path.of("/sys/fs/cgroup", folder, "cgroup.controllers")))
+                && Command.attempt(List.of("nft", "--check", probe)).succeeded();
+    }
+
     /** Makes containerd load the rules before it starts, or else exit. */
     public Service guard(Service containerd) {
         return containerd.wrappedIn("sh", script().toString(), rules().toString(), BINDING.toString());

@@ -15,6 +15,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.Version;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
+import net.statemesh.launcher.containerd.PullFirewall;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
@@ -52,6 +53,12 @@ final class NodeSetup {
                 PACKAGES.stream().filter(each -> !runtime.provides(each.name())).toList(),
                 mayInstall,
                 text -> steps.doing("packages", text));
+        if (!PullFirewall.isSupported()) {
+            throw new StateMeshException(
+                    JoinErrors.MACHINE_LACKS,
+                    "This machine cannot filter image pulls, which needs a cgroup v2 hierarchy and the kernel module nft_socket.",
+                    "boot the distribution's kernel with systemd.unified_cgroup_hierarchy=1");
+        }
     }
 
     static String version(Path kubelet) {
