@@ -75,7 +75,7 @@ class ZoneAlertsCommandsTest {
         "set, '', An empty receiver",
         "set --webhook-file=-, '', is empty",
         "set --webhook-file=-, ftp://example.test/s3cret, HTTP or HTTPS",
-        "set --webhook-file=" + URL + ", '', cannot be read",
+        "set --webhook-file=" + URL + ", '', does not exist",
         "set --email={{.}}@example.test --smtp=a:25, '', an address such as",
         "set --email=a@example.test --smtp=a:s3cret@mail:25, '', HOST:PORT",
         "set --email=a@example.test --smtp=a:25 --smtp-password-file=-, s3cret, --smtp-user"
