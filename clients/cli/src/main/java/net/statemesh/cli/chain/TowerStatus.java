@@ -65,6 +65,10 @@ public final class TowerStatus extends TowerVerb {
             missing.get().steps().forEach(step -> facts.say("To do", step));
             return;
         }
+        if (tower.judgement().verdict() == Tower.Verdict.JAILED) {
+            facts.say("Sentence", "the tower keeps its bond and height, and each proof earns the full reward");
+            facts.say("Pause", "if the zone has excused a 'node pause', the node gets work during the sentence");
+        }
         if (view.zone().missesSlots(tower)) {
             facts.say("To do", "start its Tower Service; if it is already running, check its log");
         }

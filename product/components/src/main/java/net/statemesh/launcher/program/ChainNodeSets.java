@@ -33,6 +33,9 @@ final class ChainNodeSets implements NodeSetSource {
     /** One epoch until the pause is judged, and one because proofs are judged with a delay. */
     private static final int JUDGEMENT_EPOCHS = 2;
 
+    /** A tower that starts at the end of a pause has this many slots to compute and submit its first proof. */
+    private static final int FIRST_PROOF_SLOTS = 2;
+
     /** This is shorter than the time between two excuses, so that they cannot follow each other. */
     private static final Duration MAX_EXCUSE = Duration.ofDays(3);
 
@@ -72,14 +75,19 @@ final class ChainNodeSets implements NodeSetSource {
                 election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election, isExcused)));
     }
 
-    /** A tower that submits proofs again keeps its seat for as long as the sentence for the longest pause takes. */
+    /**
+     * A tower keeps its seat without proofs for the length of the longest pause. If it then submits proofs, it keeps
+     * the seat for as long as the sentence for that pause takes.
+     */
     static boolean isExcused(Tower tower, ZoneElection election, Duration sincePause, Duration epoch) {
         Duration longest = OperatorSettings.MAX_PAUSE.plus(
                 epoch.multipliedBy((long) election.rules().sentenceEpochs() + JUDGEMENT_EPOCHS));
+        Duration withoutProofs = OperatorSettings.MAX_PAUSE.plus(
+                Duration.ofSeconds(election.rules().slotSeconds()).multipliedBy(FIRST_PROOF_SLOTS));
         return Set.of(Tower.Verdict.JAILED, Tower.Verdict.TOO_FEW_PROOFS)
                         .contains(tower.judgement().verdict())
                 && election.election().elected() > 0
-                && !election.missesSlots(tower)
+                && (sincePause.compareTo(withoutProofs) < 0 || !election.missesSlots(tower))
                 && !sincePause.isNegative()
                 && sincePause.compareTo(longest) < 0
                 && sincePause.compareTo(MAX_EXCUSE) < 0;

@@ -65,15 +65,18 @@ class ChainNodeSetsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "JAILED, 40, 15, ELECTED",
-        "TOO_FEW_PROOFS, 40, 1, ELECTED",
-        "JAILED, 40, 16, JAILED",
-        "JAILED, 40, -1, JAILED",
-        "JAILED, 30, 1, JAILED",
-        "BALANCE_TOO_LOW, 40, 1, NOT_ELECTED"
+        "JAILED, 40, PT15H, ELECTED",
+        "TOO_FEW_PROOFS, 40, PT1H, ELECTED",
+        "JAILED, 40, PT16H, JAILED",
+        "JAILED, 40, -PT1H, JAILED",
+        "JAILED, 30, PT1H, ELECTED",
+        "JAILED, 30, PT4H9S, ELECTED",
+        "JAILED, 30, PT4H10S, JAILED",
+        "CANDIDATE, 40, PT1H, NOT_ELECTED",
+        "BALANCE_TOO_LOW, 40, PT1H, NOT_ELECTED"
     })
-    void pauseExcusesATowerThatGrowsAgainForOneSentence(
-            Tower.Verdict verdict, long lastSlot, int hours, Seat.State state) {
+    void pauseExcusesTheTimeOffAndOneSentence(
+            Tower.Verdict verdict, long lastSlot, Duration sincePause, Seat.State state) {
         Address key = new Address(0, 0, 1);
         Tower tower = new Tower(
                 key,
@@ -93,7 +96,7 @@ class ChainNodeSetsTest {
                 Map.of("a", key.toString()),
                 List.of(tower),
                 ELECTION,
-                each -> ChainNodeSets.isExcused(each, ELECTION, Duration.ofHours(hours), Duration.ofHours(4)));
+                each -> ChainNodeSets.isExcused(each, ELECTION, sincePause, Duration.ofHours(4)));
 
         assertThat(seats.get("a").state()).isEqualTo(state);
     }

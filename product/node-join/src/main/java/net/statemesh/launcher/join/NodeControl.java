@@ -85,6 +85,10 @@ public final class NodeControl {
                 steps.warn(
                         "tower",
                         "missed proofs can jail this node, because only an elected node's first pause in a week is excused");
+            } else if (isExcused) {
+                steps.done(
+                        "tower",
+                        "the pause is excused: if the chain jails the tower, it keeps its bond, height and rewards, and the node gets work during the sentence");
             }
             steps.done("pause", name + " can be switched off until " + end);
         }
