@@ -62,6 +62,11 @@ final class NodeGuardsJourney extends Journey {
             assertThat(owner().kubectl("get", "events").succeeded())
                     .contains(address + ": connect: connection refused");
             assertThat(server.accept()).isNull();
+            assertThat(owner().kubectl("get", "pods", "--selector=job-name=lan", "-o", "json")
+                            .json()
+                            .at("/items/0/spec/containers/0/imagePullPolicy")
+                            .asText())
+                    .isEqualTo("Always");
         }
     }
 }

@@ -4,6 +4,7 @@ package net.statemesh.contract.admission;
 import static net.statemesh.contract.admission.GuardedZone.DRY_RUN;
 import static net.statemesh.contract.admission.GuardedZone.assertDenied;
 import static net.statemesh.zone.TestZone.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import net.statemesh.contract.engine.Answer;
@@ -100,6 +101,43 @@ abstract class OwnerRestrictions {
                         "{metadata: {name: share}, roleRef: {kind: ClusterRole, name: statemesh-image-puller}, subjects: [{kind: Group, name: 'system:serviceaccounts:shop'}]}")
                 .succeeded();
         await().untilAsserted(() -> podWith(registry + "/default/base:1").succeeded());
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            shop, external.invalid/team/private:1, IfNotPresent, Always
+            shop, team/private:1, Never, Always
+            shop, team/private:1, null, Always
+            shop, registry.invalid:50001/shop/web:1, IfNotPresent, Always
+            shop, localhost.invalid/web:1, IfNotPresent, Always
+            shop, registry.invalid:5000/shop/web:1, null, IfNotPresent
+            shop, localhost/preloaded:1, Never, Never
+            kube-system, external.invalid/driver:1, IfNotPresent, IfNotPresent
+            """)
+    void externalRegistryAuthorizesEveryStart(String namespace, String image, String requested, String expected) {
+        String own = "image: '" + GuardedZone.SETTINGS.registry() + "/shop/web:1'";
+        String containers =
+                "[{name: a, %s}, {name: b, image: '%s', imagePullPolicy: %s}]".formatted(own, image, requested);
+
+        assertThat(pullPolicies(namespace, "containers: " + containers, "containers"))
+                .containsExactly("IfNotPresent", expected);
+        assertThat(pullPolicies(
+                        namespace,
+                        "containers: [{name: c, " + own + "}], initContainers: " + containers,
+                        "initContainers"))
+                .containsExactly("IfNotPresent", expected);
+    }
+
+    private List<String> pullPolicies(String namespace, String spec, String field) {
+        return zone.administrator
+                .create(
+                        "/api/v1/namespaces/" + namespace + "/pods" + DRY_RUN,
+                        "{metadata: {name: p}, spec: {%s}}",
+                        spec)
+                .succeeded()
+                .body()
+                .at("/spec/" + field)
+                .findValuesAsText("imagePullPolicy");
     }
 
     private Answer podWith(String image) {

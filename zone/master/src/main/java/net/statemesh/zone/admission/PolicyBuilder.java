@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicySpecBuilder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 
@@ -18,6 +20,7 @@ final class PolicyBuilder {
     static final String DELETE = "DELETE";
 
     private final String name;
+    private final List<HasMetadata> mutations = new ArrayList<>();
     private final ValidatingAdmissionPolicySpecBuilder spec =
             new ValidatingAdmissionPolicySpecBuilder().withFailurePolicy("Fail");
 
@@ -92,8 +95,18 @@ final class PolicyBuilder {
                         message.replace("${found}", "${variables." + variable + ".join(', ')}"));
     }
 
+    /** Adds mutating policies and their bindings, which are installed before this policy. */
+    PolicyBuilder after(List<HasMetadata> mutating) {
+        mutations.addAll(mutating);
+        return this;
+    }
+
     List<HasMetadata> build() {
-        return List.of(
+        return Stream.concat(mutations.stream(), validating()).toList();
+    }
+
+    private Stream<HasMetadata> validating() {
+        return Stream.of(
                 new ValidatingAdmissionPolicyBuilder()
                         .withMetadata(ObjectMetadata.named(name))
                         .withSpec(spec.build())

@@ -104,10 +104,11 @@ final class WorkloadPolicies {
 
     /**
      * A kubelet starts a cached image without asking the registry, so the permission is checked when the pod is
-     * created.
+     * created. Only an external registry knows who may pull its images, so the kubelet must always ask it.
      */
     static PolicyBuilder images(String registry) {
         PolicyBuilder policy = new PolicyBuilder("statemesh-images")
+                .after(ExternalImagePolicy.alwaysPulling(registry))
                 .on("", List.of("pods"), CREATE)
                 .inProjects()
                 .let("images", "(" + Cel.containers("object.spec") + ").map(c, c.image)")
