@@ -5,6 +5,8 @@ import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +51,7 @@ class MasterOperatorTest extends MasterFixture {
 
     @AfterEach
     void clearSettings() {
-        NODES.forEach(node -> zone.kubelet().annotateLease(node, Map.of()));
+        NODES.forEach(node -> publish(node, "egress", ""));
     }
 
     @Test
@@ -72,6 +74,28 @@ class MasterOperatorTest extends MasterFixture {
 
         publish(others.getLast(), "refuse-images", "web:2");
         await().untilAsserted(() -> assertThat(nodesOf(project)).containsExactly(others.getLast()));
+    }
+
+    @Test
+    void nodeWhoseLeaseLostItsSettingsGetsNoPodUntilItPublishes() {
+        zone.killMaster();
+        for (String node : NODES) {
+            zone.admin()
+                    .nodes()
+                    .withName(node)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"metadata\":{\"annotations\":{\"" + OperatorSettings.PUBLISHES_ANNOTATION
+                                    + "\":\"true\"}}}");
+            zone.kubelet().annotateLease(node, Map.of());
+        }
+        zone.startMaster();
+        zone.deploy(project, "shop", web("lost:1").build());
+        await().untilAsserted(
+                        () -> assertThat(zone.pods(project).toString()).contains("without valid operator settings"));
+
+        publish("node-2", "egress", "");
+        await().untilAsserted(() -> assertThat(nodesOf(project)).containsExactly("node-2"));
     }
 
     @Test

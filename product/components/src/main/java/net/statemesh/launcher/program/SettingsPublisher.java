@@ -5,28 +5,33 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Json;
 
-/** Keeps the {@link OperatorSettings} on a node's Lease equal to those on its disk. The kubelet preserves the annotation. */
+/** Keeps the {@link OperatorSettings} on a node's Lease and in their backup equal to its file. The kubelet preserves the annotation. */
 public final class SettingsPublisher {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+    private static final String NODES = "/api/v1/nodes";
     private static final int KUBELET_LEASE_SECONDS = 40;
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /** A restore of the zone can change the Lease, so it is compared after this many turns. */
-    private static final int TURNS_PER_CHECK = 24;
+    /** The Lease is compared after this many turns, because a deleted or restored one keeps new pods off the node. */
+    static final int TURNS_PER_CHECK = 4;
 
     private final NodePaths paths;
     private final String node;
     private String published = "";
     private int turns;
+    private boolean isNodeMarked;
 
     public SettingsPublisher(NodePaths paths, String node) {
         this.paths = paths;
@@ -34,10 +39,28 @@ public final class SettingsPublisher {
     }
 
     Duration take() throws IOException {
-        if (++turns >= TURNS_PER_CHECK || !wanted().equals(published)) {
-            publish();
+        try {
+            backUp();
+        } finally {
+            // A full disk must still be published.
+            if (++turns >= TURNS_PER_CHECK || !wanted().equals(published)) {
+                publish();
+            }
         }
         return INTERVAL;
+    }
+
+    /** Covers a file that an earlier release has stored, or that the operator has edited. */
+    private void backUp() throws IOException {
+        Path file = paths.node().settings();
+        Path backup = OperatorSettings.backupOf(file);
+        if (Files.exists(file)) {
+            byte[] content = Files.readAllBytes(file);
+            boolean isCurrent = Files.exists(backup) && Arrays.equals(content, Files.readAllBytes(backup));
+            if (!isCurrent && OperatorSettings.decode(content).isPresent()) {
+                AtomicFile.write(backup, content, AtomicFile.OWNER_ONLY);
+            }
+        }
     }
 
     /** Creates the Lease if necessary, so that a new node has its settings before it is ready. */
@@ -45,24 +68,40 @@ public final class SettingsPublisher {
         String wanted = wanted();
         try (ApiClient api = new ApiClient(Kubeconfig.read(paths.node().kubeconfig()))) {
             Optional<JsonNode> lease = api.find(LEASES + "/" + node);
-            ObjectNode change = Json.object();
-            change.withObject("/metadata/annotations").put(OperatorSettings.ANNOTATION, wanted);
-            if (lease.isPresent()) {
-                if (!wanted.equals(lease.get()
-                        .at("/metadata/annotations")
-                        .path(OperatorSettings.ANNOTATION)
-                        .asText())) {
-                    api.mergePatch(LEASES + "/" + node, change);
-                }
-            } else if (!wanted.isEmpty()) {
-                change.put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
-                change.withObject("/metadata").put("name", node);
-                change.putObject("spec").put("holderIdentity", node).put("leaseDurationSeconds", KUBELET_LEASE_SECONDS);
-                api.create(LEASES, change);
+            if (lease.isPresent() || !wanted.equals(OperatorSettings.NONE.published())) {
+                write(api, lease, wanted);
             }
         }
         published = wanted;
         turns = 0;
+    }
+
+    /** Marks the Node after each change of the Lease, because both may have been replaced. */
+    private void write(ApiClient api, Optional<JsonNode> lease, String wanted) {
+        ObjectNode change = annotation(OperatorSettings.ANNOTATION, wanted);
+        if (lease.isEmpty()) {
+            isNodeMarked = false;
+            change.put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
+            change.withObject("/metadata").put("name", node);
+            change.putObject("spec").put("holderIdentity", node).put("leaseDurationSeconds", KUBELET_LEASE_SECONDS);
+            api.create(LEASES, change);
+        } else if (!wanted.equals(lease.get()
+                .at("/metadata/annotations")
+                .path(OperatorSettings.ANNOTATION)
+                .asText())) {
+            isNodeMarked = false;
+            api.mergePatch(LEASES + "/" + node, change);
+        }
+        if (!isNodeMarked) {
+            api.mergePatch(NODES + "/" + node, annotation(OperatorSettings.PUBLISHES_ANNOTATION, "true"));
+            isNodeMarked = true;
+        }
+    }
+
+    private static ObjectNode annotation(String key, String value) {
+        ObjectNode patch = Json.object();
+        patch.withObject("/metadata/annotations").put(key, value);
+        return patch;
     }
 
     private String wanted() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,12 @@ class SettingsPublisherTest {
                     .serverSideApply();
             var lease =
                     zone.administrator.leases().inNamespace("kube-node-lease").withName("node-1");
+            var node = zone.administrator.resource(new NodeBuilder()
+                    .withNewMetadata()
+                    .withName("node-1")
+                    .endMetadata()
+                    .build());
+            node.serverSideApply();
             NodePaths paths = new NodePaths(root, root, root);
             NodeFolder folder = paths.node();
             Files.createDirectories(folder.path());
@@ -44,6 +51,7 @@ class SettingsPublisherTest {
             SettingsPublisher publisher = new SettingsPublisher(paths, "node-1");
             publisher.publish();
             assertThat(lease.get()).isNull();
+            assertThat(OperatorSettings.of(node.get(), null)).isEqualTo(OperatorSettings.NONE);
 
             Files.writeString(folder.settings(), "{\"operator\": {\"refuse-projects\": \"spam\"}}");
             publisher.take();
@@ -54,7 +62,21 @@ class SettingsPublisherTest {
             Files.delete(folder.settings());
             Files.createFile(Files.createDirectory(paths.network()).resolve(OperatorSettings.TRAFFIC_EXHAUSTED));
             publisher.take();
-            assertThat(OperatorSettings.of(lease.get()).values()).containsOnlyKeys(OperatorSettings.TRAFFIC_EXHAUSTED);
+            assertThat(OperatorSettings.of(lease.get()).values())
+                    .containsOnlyKeys(OperatorSettings.TRAFFIC_EXHAUSTED, OperatorSettings.REFUSED_PROJECTS);
+
+            lease.delete();
+            assertThat(OperatorSettings.of(node.get(), lease.get()).closure())
+                    .hasValue("without valid operator settings");
+            for (int turn = 0; turn < SettingsPublisher.TURNS_PER_CHECK; turn++) {
+                publisher.take();
+            }
+            assertThat(OperatorSettings.of(node.get(), lease.get()).refused()).containsExactly("spam");
+
+            Files.writeString(folder.settings(), "{}");
+            Files.delete(paths.network().resolve(OperatorSettings.TRAFFIC_EXHAUSTED));
+            publisher.take();
+            assertThat(OperatorSettings.of(node.get(), lease.get())).isEqualTo(OperatorSettings.NONE);
         }
     }
 }

@@ -126,6 +126,7 @@ public record ControlRestore(MachineSetup setup, boolean replaces) {
         try (KubernetesClient administrator = machine.administrator()) {
             setup.plane().progress().retry(KubernetesServers.API_SERVER, () -> {
                 RestoredObjects.protectVolumes(administrator, now);
+                RestoredObjects.expireOperatorSettings(administrator);
                 // The snapshot of a scheduled backup shows that backup as running.
                 BackupStatus.update(administrator, _ -> true, status -> status.resumed(now));
                 for (ControlMember other : machine.record()

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -13,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.kube.embedded.store.ObjectKey;
@@ -24,6 +26,8 @@ import net.statemesh.volumes.RestoredVolume;
 final class RestoredObjects {
     /** More than any zone writes between a backup and its restore. */
     private static final long SKIPPED_REVISIONS = 1_000_000_000;
+
+    private static final String NODE_LEASES = "kube-node-lease";
 
     private RestoredObjects() {}
 
@@ -66,6 +70,21 @@ final class RestoredObjects {
             PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
             administrator.resource(volume).patch(merge, next.toString());
             administrator.resource(volume).subresource("status").patch(merge, next.toString());
+        }
+    }
+
+    /** Operators may have changed their settings since the backup, so their nodes get no new pods until they publish again. */
+    static void expireOperatorSettings(KubernetesClient administrator) {
+        for (Lease lease :
+                administrator.leases().inNamespace(NODE_LEASES).list().getItems()) {
+            if (!OperatorSettings.textOf(lease).isEmpty()) {
+                ObjectNode change = Json.object();
+                change.withObject("/metadata/annotations")
+                        .put(
+                                OperatorSettings.ANNOTATION,
+                                OperatorSettings.of(lease).unconfirmed().published());
+                administrator.resource(lease).patch(PatchContext.of(PatchType.JSON_MERGE), change.toString());
+            }
         }
     }
 

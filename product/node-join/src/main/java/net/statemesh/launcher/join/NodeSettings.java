@@ -44,7 +44,8 @@ public record NodeSettings(
     }
 
     NodeSettings over(Path file) throws IOException {
-        Required before = NodeRecords.read(file, Required.class).orElse(new Required(cgroupRoot, binaries, network));
+        Path source = Files.exists(file) ? file : OperatorSettings.backupOf(file);
+        Required before = NodeRecords.read(source, Required.class).orElse(new Required(cgroupRoot, binaries, network));
         Map<String, String> options = new TreeMap<>(before.network);
         options.putAll(network);
         options.values().removeIf(String::isEmpty);
@@ -56,6 +57,11 @@ public record NodeSettings(
     }
 
     void store() {
-        NodeRecords.write(FILE, this);
+        store(FILE);
+    }
+
+    void store(Path file) {
+        NodeRecords.write(file, this);
+        NodeRecords.write(OperatorSettings.backupOf(file), this);
     }
 }

@@ -13,6 +13,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeSettingsTest {
     @Test
+    void deletedFileKeepsEveryLimitUntilTheOperatorRemovesIt(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("settings.json");
+        assertThat(OperatorSettings.read(file)).isEqualTo(OperatorSettings.NONE);
+        NodeSettings stored = new NodeSettings("/pods", "", Map.of("--connection-rate", "5"), Map.of("egress", "zone"));
+        stored.store(file);
+
+        Files.delete(file);
+        assertThat(OperatorSettings.read(file).egressThroughZone()).isTrue();
+        assertThat(new NodeSettings("", "", Map.of()).over(file)).isEqualTo(stored);
+
+        new NodeSettings("", "", Map.of(), Map.of("egress", "")).over(file).store(file);
+        Files.delete(file);
+        assertThat(OperatorSettings.read(file)).isEqualTo(OperatorSettings.NONE);
+    }
+
+    @Test
     void changesKeepTheOtherSettingsAndThoseOfAnEarlierRelease(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("settings.json"),

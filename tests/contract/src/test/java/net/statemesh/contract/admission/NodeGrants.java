@@ -61,6 +61,8 @@ abstract class NodeGrants {
                   addresses: [{type: InternalIP, address: 10.32.4.1}, {type: Hostname, address: edge}]
                   conditions: [{type: Ready, status: 'True'}]
                 """).succeeded();
+        node.merge(NODE + DRY_RUN, "{metadata: {annotations: {statemesh.net/publishes-settings: 'true'}}}")
+                .succeeded();
         node.merge(NODE + DRY_RUN, "{metadata: {annotations: {statemesh.net/drained-by: its operator}}}")
                 .succeeded();
         node.merge(PODS + "/hosted/status" + DRY_RUN, "{status: {podIP: 10.32.32.7, hostIP: 10.32.4.1}}")

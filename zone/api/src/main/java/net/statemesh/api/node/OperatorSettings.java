@@ -2,6 +2,7 @@
 package net.statemesh.api.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.io.IOException;
@@ -40,6 +41,9 @@ public final class OperatorSettings {
     public static final String FILE = "settings.json";
     public static final String ANNOTATION = ApiGroup.GROUP + "/operator-settings";
 
+    /** Marks a Node whose Lease must have the {@link #ANNOTATION}. Nodes without limits have it too, so it reveals nothing. */
+    public static final String PUBLISHES_ANNOTATION = ApiGroup.GROUP + "/publishes-settings";
+
     public static final String ISOLATION = "require-isolation";
     public static final String EGRESS = "egress";
     public static final String BANDWIDTH = "bandwidth";
@@ -63,7 +67,7 @@ public final class OperatorSettings {
     public static final Duration MAX_PAUSE = Duration.ofHours(4);
 
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
-    private static final String UNREADABLE = "unreadable";
+    private static final String UNCONFIRMED = "unconfirmed";
     private static final int MAX_REFUSED = 50;
     private static final int MAX_PUBLISHED_CHARS = 32_768;
     private static final Pattern AMOUNT = Pattern.compile("\\d{1,16}(\\.\\d{1,3})?([KMGTP]i|[kMGTP])?");
@@ -100,18 +104,40 @@ public final class OperatorSettings {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Reads a node's {@link #FILE}. A missing file has no limits, and a damaged one is an error. */
+    /**
+     * Reads a node's {@link #FILE}, or its {@linkplain #backupOf backup} if it is missing. A node with neither has never had limits. A
+     * damaged file is an error.
+     */
     public static OperatorSettings read(Path file) throws IOException {
-        try {
-            JsonNode stored = Json.treeOrMissing(Files.readAllBytes(file));
-            return stored.isObject() && !stored.has("operator")
-                    ? NONE
-                    : parse(stored.path("operator"))
-                            .orElseThrow(() ->
-                                    new IOException(file + " is damaged; correct it, or delete it and join again"));
-        } catch (NoSuchFileException _) {
-            return NONE;
+        for (Path source : List.of(file, backupOf(file))) {
+            try {
+                return decode(Files.readAllBytes(source))
+                        .orElseThrow(
+                                () -> new IOException(
+                                        source
+                                                + " is damaged; correct or delete it, and check the settings with: statemesh node set"));
+            } catch (NoSuchFileException _) {
+                // The next source applies.
+            }
         }
+        return NONE;
+    }
+
+    /** Decodes the content of a {@link #FILE}, or returns empty if it is damaged. */
+    public static Optional<OperatorSettings> decode(byte[] content) {
+        JsonNode stored = Json.treeOrMissing(content);
+        return stored.isObject() && !stored.has("operator") ? Optional.of(NONE) : parse(stored.path("operator"));
+    }
+
+    /** Returns the path of the last valid content of a {@link #FILE}. It is hidden, so that a wildcard does not match both. */
+    public static Path backupOf(Path file) {
+        return file.resolveSibling(".settings-backup.json");
+    }
+
+    /** Like {@link #of(Lease)}, but a node whose published settings are lost gets no new pods. */
+    public static OperatorSettings of(@Nullable Node node, @Nullable Lease lease) {
+        boolean publishes = node != null && ObjectMetadata.annotations(node).containsKey(PUBLISHES_ANNOTATION);
+        return publishes && textOf(lease).isEmpty() ? NONE.unconfirmed() : of(lease);
     }
 
     /** Reads what a node has published. If that is invalid, the node gets no new pods. */
@@ -122,7 +148,7 @@ public final class OperatorSettings {
                 : Optional.of(text)
                         .filter(each -> each.length() <= MAX_PUBLISHED_CHARS)
                         .flatMap(each -> parse(Json.treeOrMissing(each)))
-                        .orElseGet(() -> new OperatorSettings(Map.of(UNREADABLE, "true")));
+                        .orElseGet(NONE::unconfirmed);
     }
 
     public static String textOf(@Nullable Lease lease) {
@@ -142,10 +168,18 @@ public final class OperatorSettings {
         }
     }
 
-    /** Returns the value of the annotation, or an empty string if the zone needs to know nothing. */
+    /** Returns the value of the annotation, which is never empty. */
     public String published() {
-        Map<String, String> shared = with(Map.of(BANDWIDTH, "", MONTHLY_TRAFFIC, "", DISK, "")).values;
-        return shared.isEmpty() ? "" : Json.text(shared);
+        return Json.text(with(Map.of(BANDWIDTH, "", MONTHLY_TRAFFIC, "", DISK, "")).values);
+    }
+
+    /** Returns settings that keep new pods off the node until it publishes again. */
+    public OperatorSettings unconfirmed() {
+        return with(Map.of(UNCONFIRMED, "true"));
+    }
+
+    public boolean isConfirmed() {
+        return !values.containsKey(UNCONFIRMED);
     }
 
     public OperatorSettings with(Map<String, String> changes) {
@@ -215,7 +249,7 @@ public final class OperatorSettings {
 
     /** Returns why the node accepts no new pods at all. The text completes "the node is". */
     public Optional<String> closure() {
-        if (values.containsKey(UNREADABLE)) {
+        if (!isConfirmed()) {
             return Optional.of("without valid operator settings");
         }
         return isTrafficExhausted() || values.containsKey(DISK_STATE)

@@ -11,6 +11,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeGrant;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.price.Prices;
 
 /**
@@ -58,10 +59,11 @@ final class NodePolicies {
                         %s.filter(k, k.contains('%s/') && !(k in %s)
                           && !(k in %s && object.metadata.?annotations[?k].orValue('') != ''))
                         """.formatted(
-                                        Cel.changedKeys("metadata.?annotations"),
-                                        ApiGroup.GROUP,
-                                        Cel.list(List.of(Annotations.WALLS, Prices.ANNOTATION)),
-                                        Cel.list(DRAIN_ANNOTATIONS)),
+                                Cel.changedKeys("metadata.?annotations"),
+                                ApiGroup.GROUP,
+                                Cel.list(List.of(
+                                        Annotations.WALLS, Prices.ANNOTATION, OperatorSettings.PUBLISHES_ANNOTATION)),
+                                Cel.list(DRAIN_ANNOTATIONS)),
                         "a node may not change its annotation ${found}; ask the zone's administrator")
                 .require(
                         "object.metadata.?finalizers == oldObject.metadata.?finalizers",

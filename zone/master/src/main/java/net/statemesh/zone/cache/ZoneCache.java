@@ -190,7 +190,9 @@ public final class ZoneCache implements AutoCloseable {
     }
 
     public OperatorSettings operatorSettings(String node) {
-        return OperatorSettings.of(leases.getIndexer().getByKey(ZoneManifests.NODE_LEASE_NAMESPACE + "/" + node));
+        return OperatorSettings.of(
+                nodes.getIndexer().getByKey(node),
+                leases.getIndexer().getByKey(ZoneManifests.NODE_LEASE_NAMESPACE + "/" + node));
     }
 
     /** Passes the name of each node whose {@link #operatorSettings} change. */

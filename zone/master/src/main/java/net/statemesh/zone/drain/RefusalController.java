@@ -79,6 +79,10 @@ public final class RefusalController implements AutoCloseable {
         }
         String uid = pod.getMetadata().getUid();
         OperatorSettings settings = settingsOf(pod);
+        if (!settings.isConfirmed()) {
+            // The mark and the deadline stay until the node publishes again, which queues the pod.
+            return;
+        }
         Optional<String> refusal = settings.refusal(PodTraits.of(pod));
         if (refusal.isPresent()) {
             Instant now = clock.instant();
