@@ -35,6 +35,8 @@ import net.statemesh.billing.period.StoredEvidence;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.metering.evidence.Allocation;
+import net.statemesh.metering.evidence.Claim;
+import net.statemesh.metering.evidence.Delivery;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Observation;
 import net.statemesh.payments.contract.PaymentEvent;
@@ -154,6 +156,25 @@ class LedgerTest {
 
         assertThat(number("select sum(paid) from charge where adjustment")).isEqualTo(charged);
         assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, charged, 0, 0));
+    }
+
+    @Test
+    void theZoneEarnsTheChargeForGatewayTraffic() {
+        long bytes = 1L << 28;
+        use(0);
+        StoredEvidence stored = new StoredEvidence(ledger);
+        stored.add(Evidence.signed(TestLedger.NODE, 2, List.of(new Claim("shop", START, START + 60, 0, 0, bytes))));
+        stored.add(Evidence.of(
+                Evidence.ROUTER_PREFIX + "a",
+                1,
+                List.of(new Delivery("shop", "web-0" + Delivery.VIA_GATEWAY, START, START + 60, bytes))));
+        close(0);
+
+        assertThat(escrow.totals())
+                .containsExactlyInAnyOrder(
+                        new WalletTotals(CUSTOMER, 3500, 0, 0),
+                        new WalletTotals(TestLedger.NODE.address(), 0, 900, 0),
+                        new WalletTotals(TestLedger.ZONE_KEY.address(), 0, 2600, 0));
     }
 
     @Test

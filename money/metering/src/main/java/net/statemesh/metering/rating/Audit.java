@@ -98,23 +98,30 @@ public final class Audit {
             add(allocation, Meter.GPU, allocation.size().gpus() * charged.length);
             add(allocation, Meter.STORAGE, allocation.size().storageMib() * charged.length);
             long egressBefore = egressLeft + internetLeft;
-            for (Delivery delivery : delivered) {
-                for (long second : charged) {
-                    egressLeft = Math.max(0, egressLeft - bytesAt(second, delivery, delivery.bytes()));
-                }
-            }
-            for (Delivery delivery : rows(deliveries, first.project(), first.pod() + Delivery.TO_INTERNET)) {
-                for (long second : charged) {
-                    internetLeft = Math.max(0, internetLeft - bytesAt(second, delivery, delivery.bytes()));
-                }
-            }
+            egressLeft = remaining(egressLeft, delivered, charged);
+            internetLeft = remaining(
+                    internetLeft, rows(deliveries, first.project(), first.pod() + Delivery.TO_INTERNET), charged);
             add(allocation, Meter.EGRESS, egressBefore - egressLeft - internetLeft);
+            long internetBefore = internetLeft;
+            internetLeft = remaining(
+                    internetLeft, rows(deliveries, first.project(), first.pod() + Delivery.VIA_GATEWAY), charged);
+            quantities.merge(LineKey.ofGateways(allocation), internetBefore - internetLeft, Math::addExact);
             if (needsTrafficLines && charged.length > 0) {
                 add(allocation, Meter.REGION, total(claimed, Claim::regionBytes));
                 add(allocation, Meter.INTERNET, total(claimed, Claim::internetBytes));
                 needsTrafficLines = false;
             }
         }
+    }
+
+    private static long remaining(long claimedBytes, List<Delivery> delivered, long[] seconds) {
+        long left = claimedBytes;
+        for (Delivery delivery : delivered) {
+            for (long second : seconds) {
+                left = Math.max(0, left - bytesAt(second, delivery, delivery.bytes()));
+            }
+        }
+        return left;
     }
 
     private long total(List<Claim> claimed, ToLongFunction<Claim> bytes) {

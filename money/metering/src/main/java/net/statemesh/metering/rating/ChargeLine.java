@@ -7,6 +7,7 @@ import net.statemesh.api.price.Meter;
 /**
  * What one workload owes for one resource on one node, at one price, in one billing period.
  *
+ * @param nodeKey the key of the node that earns the line, or empty if the zone earns it
  * @param quantity in the whole units that {@link Meter} describes
  * @param feeMicros the network's share of {@code chargeMicros}
  */

@@ -40,6 +40,7 @@ public final class Disclosure {
                 nodeKeys.add(row.allocation().nodeKey());
                 pods.add(List.of(row.allocation().project(), row.allocation().pod()));
                 pods.add(List.of(row.allocation().project(), row.allocation().pod() + Delivery.TO_INTERNET));
+                pods.add(List.of(row.allocation().project(), row.allocation().pod() + Delivery.VIA_GATEWAY));
             }
             excerpt(batch, rows).ifPresent(selected::add);
         }

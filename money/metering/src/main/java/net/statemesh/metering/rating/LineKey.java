@@ -16,6 +16,17 @@ record LineKey(String project, String workload, String node, String nodeKey, Met
                 of.prices().of(meter));
     }
 
+    /** The zone earns this line, because an operator can send through a gateway as any pod on its node. */
+    static LineKey ofGateways(Allocation of) {
+        return new LineKey(
+                of.project(),
+                of.workload(),
+                of.node(),
+                "",
+                Meter.EGRESS,
+                of.prices().of(Meter.EGRESS));
+    }
+
     ChargeLine line(long quantity, long chargeMicros, long feeMicros) {
         return new ChargeLine(project, workload, node, nodeKey, meter, priceNanos, quantity, chargeMicros, feeMicros);
     }

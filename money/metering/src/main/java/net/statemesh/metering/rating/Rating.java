@@ -113,11 +113,15 @@ public final class Rating {
             long forwarded = Math.min(
                     claimed.chargeableInternetBytes,
                     delivered(allocation.project(), allocation.pod() + Delivery.TO_INTERNET, seconds));
+            long viaGateways = Math.min(
+                    claimed.chargeableInternetBytes - forwarded,
+                    delivered(allocation.project(), allocation.pod() + Delivery.VIA_GATEWAY, seconds));
             add(allocation, Meter.EGRESS, egress + forwarded);
+            add(LineKey.ofGateways(allocation), viaGateways);
             add(allocation, Meter.REGION, claimed.regionBytes);
             add(allocation, Meter.INTERNET, claimed.internetBytes);
             claimed.zoneBytes -= egress;
-            claimed.chargeableInternetBytes -= forwarded;
+            claimed.chargeableInternetBytes -= forwarded + viaGateways;
             claimed.regionBytes = 0;
             claimed.internetBytes = 0;
         }
@@ -152,8 +156,12 @@ public final class Rating {
     }
 
     private void add(Allocation allocation, Meter meter, long quantity) {
+        add(LineKey.of(allocation, meter), quantity);
+    }
+
+    private void add(LineKey key, long quantity) {
         if (quantity > 0) {
-            quantities.merge(LineKey.of(allocation, meter), quantity, Math::addExact);
+            quantities.merge(key, quantity, Math::addExact);
         }
     }
 

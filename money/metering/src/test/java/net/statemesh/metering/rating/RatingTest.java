@@ -75,7 +75,45 @@ class RatingTest {
     }
 
     @Test
-    void internetTrafficCostsTheSmallerCountOfTheNodeAndTheGateways() {
+    void gatewayTrafficIsChargedForTheZoneAndLeavesTheOperatorsLinesAlone() {
+        long gib = 1L << 30;
+        Evidence claimed = Evidence.signed(KEY, 0, List.of(new Claim("uid", 0, 60, gib, 0, 4 * gib)));
+        Evidence others = Evidence.of(
+                Evidence.ROUTER_PREFIX + "a",
+                1,
+                List.of(
+                        new Delivery("shop", "web-a", 0, 60, gib),
+                        new Delivery("shop", "web-a" + Delivery.TO_INTERNET, 0, 60, gib)));
+        for (long forwardedGib : List.of(2L, 9L)) {
+            List<Evidence> evidence = List.of(
+                    OBSERVED,
+                    claimed,
+                    others,
+                    Evidence.of(
+                            Evidence.ROUTER_PREFIX + "b",
+                            1,
+                            List.of(new Delivery("shop", "web-a" + Delivery.VIA_GATEWAY, 0, 60, forwardedGib * gib))));
+            long chargedGib = Math.min(3, forwardedGib);
+            List<ChargeLine> expected = new ArrayList<>(Rating.rate(0, 3600, 250, List.of(OBSERVED, claimed, others)));
+            expected.addFirst(new ChargeLine(
+                    "shop",
+                    "web",
+                    "node-1",
+                    "",
+                    Meter.EGRESS,
+                    10_000_000,
+                    chargedGib * gib,
+                    chargedGib * 10_000,
+                    chargedGib * 250));
+
+            assertThat(Rating.rate(0, 3600, 250, evidence))
+                    .isEqualTo(expected)
+                    .isEqualTo(Audit.recompute(0, 3600, 250, Disclosure.forProjects(Set.of("shop"), evidence)));
+        }
+    }
+
+    @Test
+    void storedRowsOfEarlierGatewaysKeepTheirLine() {
         for (long forwarded : List.of(0L, 700L, 5000L)) {
             List<Evidence> evidence = List.of(
                     OBSERVED,

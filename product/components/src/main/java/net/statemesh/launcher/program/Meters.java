@@ -67,7 +67,7 @@ final class Meters {
 
     static Daemon inGateway(KubernetesClient client, EgressGateway gateway) {
         Supplier<Map<String, Long>> forwarded = () -> gateway.takeForwardedBytes().entrySet().stream()
-                .collect(Collectors.toMap(pod -> pod.getKey() + Delivery.TO_INTERNET, Map.Entry::getValue));
+                .collect(Collectors.toMap(pod -> pod.getKey() + Delivery.VIA_GATEWAY, Map.Entry::getValue));
         return Daemon.start("egress-meter", API_FAILURES, new RouterMeter(client, forwarded, InstantSource.system()));
     }
 
