@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.usage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,24 +13,16 @@ import net.statemesh.api.StatusConditions;
 
 /** Chooses the pods to evict from one node. The quota applies to each node, so a false report harms no other. Pure. */
 final class EphemeralQuota {
-    /** Keeps the sum of a node's reports from overflowing. */
-    private static final long MAX_POD_BYTES = 1L << 50;
-
     record Eviction(Pod pod, String message) {}
 
     private EphemeralQuota() {}
 
-    /** Takes each project's finished pods, and then its largest, until the others fit. The summary is the kubelet's. Sizes are in bytes. */
-    static List<Eviction> evictions(List<Pod> pods, JsonNode summary, JsonNode unlisted, Map<String, Long> limits) {
-        Map<String, Long> reported = new HashMap<>();
-        summary.path("pods")
-                .forEach(pod -> reported.put(
-                        pod.at("/podRef/uid").asText(),
-                        Math.clamp(pod.at("/ephemeral-storage/usedBytes").asLong(), 0, MAX_POD_BYTES)));
+    /** Takes each project's finished pods, and then its largest, until the others fit. Sizes are in bytes. */
+    static List<Eviction> evictions(List<Pod> pods, NodeDiskUse use, Map<String, Long> limits) {
         ToLongFunction<Pod> bytes = pod -> (StatusConditions.isFinished(pod)
                         ? 0
-                        : reported.getOrDefault(pod.getMetadata().getUid(), 0L))
-                + Math.clamp(unlisted.path(pod.getMetadata().getUid()).asLong(), 0, MAX_POD_BYTES);
+                        : use.running().getOrDefault(pod.getMetadata().getUid(), 0L))
+                + use.files().getOrDefault(pod.getMetadata().getUid(), 0L);
         Comparator<Pod> keptFirst =
                 Comparator.<Pod, Boolean>comparing(StatusConditions::isFinished).thenComparingLong(bytes);
         Map<String, Long> sums = new HashMap<>();
@@ -56,10 +47,10 @@ final class EphemeralQuota {
     }
 
     /** Takes the pods whose running total of unpacked images is beyond their project's limit. */
-    static List<Eviction> imageEvictions(List<Pod> pods, JsonNode totals, Map<String, Long> limits) {
+    static List<Eviction> imageEvictions(List<Pod> pods, NodeDiskUse use, Map<String, Long> limits) {
         ToLongFunction<Pod> limit = pod -> limits.getOrDefault(pod.getMetadata().getNamespace(), Long.MAX_VALUE);
         return pods.stream()
-                .filter(pod -> totals.path(pod.getMetadata().getUid()).asLong() > limit.applyAsLong(pod))
+                .filter(pod -> use.images().getOrDefault(pod.getMetadata().getUid(), 0L) > limit.applyAsLong(pod))
                 .map(pod -> new Eviction(
                         pod,
                         "The pod was evicted, because the project's unpacked images on %s exceed its quota images of %s. Use smaller images, or ask the zone administrator for a larger quota."

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -56,6 +57,7 @@ public final class MeasuredQuotas implements AutoCloseable {
     private final SharedIndexInformer<Project> projects;
     private final CompletableFuture<Void> synced;
     private final EventRecorder events;
+    private final Map<String, NodeDiskUse> lastUse = new ConcurrentHashMap<>();
 
     /** Starts two loops that work while this master leads. */
     public MeasuredQuotas(
@@ -69,7 +71,7 @@ public final class MeasuredQuotas implements AutoCloseable {
         events = parts.keep(new EventRecorder(client, actor, Clock.systemUTC()));
         projects = parts.keep(Informers.lean(client.resources(Project.class)).exceptionHandler((_, _) -> true));
         synced = projects.start().toCompletableFuture();
-        repeat(DiskQuota.EPHEMERAL_STORAGE, leads, limits -> evict(pods.get().orElse(List.of()), disks, limits));
+        repeat(DiskQuota.EPHEMERAL_STORAGE, leads, limits -> pods.get().ifPresent(all -> evict(all, disks, limits)));
         repeat(
                 DiskQuota.API_OBJECTS,
                 leads,
@@ -87,6 +89,8 @@ public final class MeasuredQuotas implements AutoCloseable {
                     long beginNanos = System.nanoTime();
                     if (leads.getAsBoolean()) {
                         round.run(limits(quota));
+                    } else {
+                        lastUse.clear(); // It would be outdated when this master leads again.
                     }
                     return Duration.ofNanos(Math.clamp(
                             (System.nanoTime() - beginNanos) * PAUSE_PER_WORK,
@@ -118,17 +122,27 @@ public final class MeasuredQuotas implements AutoCloseable {
                         || imageLimits.containsKey(pod.getMetadata().getNamespace()))
                 .filter(pod -> pod.getStatus().getHostIP() != null)
                 .collect(Collectors.groupingBy(pod -> pod.getStatus().getHostIP()));
+        lastUse.keySet().retainAll(byNode.keySet());
         byNode.entrySet().stream()
                 .gather(Gatherers.mapConcurrent(MAX_CONCURRENT_READS, node -> {
                     JsonNode summary = disks.summaries().read(node.getKey()).join();
                     JsonNode details = disks.details().read(node.getKey()).join();
+                    NodeDiskUse use = lastUse.getOrDefault(node.getKey(), NodeDiskUse.UNKNOWN)
+                            .updated(node.getValue(), summary, details);
+                    lastUse.put(node.getKey(), use);
                     return Stream.concat(
-                            EphemeralQuota.evictions(node.getValue(), summary, details.path("files"), limits).stream(),
-                            EphemeralQuota.imageEvictions(node.getValue(), details.path("images"), imageLimits)
-                                    .stream());
+                            EphemeralQuota.evictions(node.getValue(), use, limits).stream(),
+                            EphemeralQuota.imageEvictions(node.getValue(), use, imageLimits).stream());
                 }))
                 .flatMap(evictions -> evictions)
+                .filter(eviction -> !isEvicted(eviction.pod()))
                 .forEach(this::evict);
+    }
+
+    /** An evicted pod remains for as long as its node is unreachable. */
+    private static boolean isEvicted(Pod pod) {
+        Long graceSeconds = pod.getMetadata().getDeletionGracePeriodSeconds();
+        return graceSeconds != null && graceSeconds <= GRACE_SECONDS;
     }
 
     private void evict(EphemeralQuota.Eviction eviction) {

@@ -3,6 +3,7 @@ package net.statemesh.zone.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -13,7 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class EphemeralQuotaTest {
     private final ObjectNode summary = Json.object();
-    private final ObjectNode exited = Json.object();
+    private final ObjectNode details = Json.object();
+    private final ObjectNode exited = details.putObject("files");
+    private NodeDiskUse use = NodeDiskUse.UNKNOWN;
 
     @Test
     void largestPodsOfTheProjectAreEvictedUntilTheRestFits() {
@@ -52,11 +55,34 @@ class EphemeralQuotaTest {
     @Test
     void onlyPodsBeyondTheirOwnImageQuotaAreEvicted() {
         List<Pod> pods = List.of(pod("shop", "fits", 0), pod("shop", "large", 0), pod("old", "unlimited", 0));
-        ObjectNode totals = Json.object().put("fits", 100).put("large", 101).put("unlimited", 999);
+        details.putObject("images").put("fits", 100).put("large", 101).put("unlimited", 999);
 
-        assertThat(EphemeralQuota.imageEvictions(pods, totals, Map.of("shop", 100L)))
+        assertThat(EphemeralQuota.imageEvictions(pods, use.updated(pods, summary, details), Map.of("shop", 100L)))
                 .extracting(EphemeralQuota.Eviction::pod)
                 .containsExactly(pods.get(1));
+    }
+
+    @Test
+    void lastSummaryCountsUntilTheKubeletReportsAgain() {
+        List<Pod> pods = List.of(pod("shop", "web", 80));
+        assertThat(evicted(pods)).isEmpty();
+
+        summary.removeAll();
+        exited.put("web", 30);
+        assertThat(evicted(pods)).containsExactly("web");
+
+        assertThat(evicted(List.of(pod("shop", "web", 10)))).isEmpty();
+    }
+
+    @Test
+    void silentNodeKeepsTheUseOfThePodsThatStillExist() {
+        Pod web = pod("shop", "web", 80);
+        exited.put("web", 5);
+        details.putObject("images").put("web", 7);
+        use = use.updated(List.of(web, finished("gone", 10)), summary, details);
+
+        assertThat(use.updated(List.of(web), MissingNode.getInstance(), MissingNode.getInstance()))
+                .isEqualTo(new NodeDiskUse(Map.of("web", 80L), Map.of("web", 5L), Map.of("web", 7L)));
     }
 
     private Pod finished(String uid, long bytes) {
@@ -70,7 +96,8 @@ class EphemeralQuotaTest {
     }
 
     private List<String> evicted(List<Pod> pods) {
-        return EphemeralQuota.evictions(pods, summary, exited, Map.of("shop", 100L, "blog", 100L)).stream()
+        use = use.updated(pods, summary, details);
+        return EphemeralQuota.evictions(pods, use, Map.of("shop", 100L, "blog", 100L)).stream()
                 .map(each -> each.pod().getMetadata().getUid())
                 .toList();
     }
