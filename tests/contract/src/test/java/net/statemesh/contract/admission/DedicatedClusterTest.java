@@ -139,6 +139,15 @@ class DedicatedClusterTest extends CommonPolicies {
         zone.addProject("former", ProjectSpec.ownedBy("alice"));
         delete.run();
 
+        String maps = "/api/v1/namespaces/statemesh-system/configmaps";
+        GuardedZone.assertDenied(zone.administrator.delete(maps + "/deleted-projects"), "--reuse-name");
+        GuardedZone.assertDenied(
+                zone.administrator.delete(maps + "?fieldSelector=metadata.name%3Ddeleted-projects"), "--reuse-name");
+        zone.administrator
+                .create(maps, "{apiVersion: v1, kind: ConfigMap, metadata: {name: other}}")
+                .succeeded();
+        zone.administrator.delete(maps + "/other").succeeded();
+
         // Deleting the refused project must not free the name.
         for (int i = 0; i < 2; i++) {
             zone.administrator

@@ -44,6 +44,7 @@ public final class AdmissionPolicies {
                                 WorkloadPolicies.templates(),
                                 WorkloadPolicies.services(),
                                 ApiObjectPolicy.policy(),
+                                RetiredNamesPolicy.policy(),
                                 WorkloadPolicies.images(zone.registry())))
                 .toList();
     }
