@@ -82,5 +82,8 @@ public final class Annotations {
      */
     public static final String ENGINE = PREFIX + "engine";
 
+    /** On the zone's settings: the installation supports suspensions, and its roles let routers list them. */
+    public static final String SUSPENSIONS = PREFIX + "suspensions";
+
     private Annotations() {}
 }

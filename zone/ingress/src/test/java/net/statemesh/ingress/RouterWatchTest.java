@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Hostnames;
@@ -80,21 +81,8 @@ class RouterWatchTest {
                 .store(pki.resolve("api.crt"), pki.resolve("api.key"));
         // Any listener on port 0 could take an ephemeral port while the API server restarts.
         api = startApi(FreePorts.one());
-        Identity admin = zone.issue(
-                new Subject("admin", "system:masters"), AlternativeNames.NONE, Usage.CLIENT, Duration.ofHours(1));
-        Path kubeconfig = folder.resolve("kubeconfig");
-        new Kubeconfig(
-                        "test",
-                        "admin",
-                        URI.create("https://127.0.0.1:" + api.port()),
-                        zone.certificate(),
-                        admin,
-                        "default")
-                .store(kubeconfig);
-        Config access = Config.fromKubeconfig(kubeconfig.toFile());
-        access.setClientKeyAlgo("EC");
-        client = new KubernetesClientBuilder().withConfig(access).build();
-        fixture = RouterFixture.watching(folder, kubeconfig);
+        client = connect("admin", "system:masters", folder.resolve("kubeconfig"));
+        fixture = RouterFixture.watching(folder, folder.resolve("kubeconfig"));
         backend = fixture.backend(Backend.answering("hello"));
         client.load(Application.class.getResourceAsStream("/net/statemesh/api/crd/applications.yaml"))
                 .serverSideApply();
@@ -114,6 +102,22 @@ class RouterWatchTest {
         fixture.close();
         client.close();
         api.close();
+    }
+
+    private KubernetesClient connect(String user, String group, Path kubeconfig) throws Exception {
+        Identity identity =
+                zone.issue(new Subject(user, group), AlternativeNames.NONE, Usage.CLIENT, Duration.ofHours(1));
+        new Kubeconfig(
+                        "test",
+                        user,
+                        URI.create("https://127.0.0.1:" + api.port()),
+                        zone.certificate(),
+                        identity,
+                        "default")
+                .store(kubeconfig);
+        Config access = Config.fromKubeconfig(kubeconfig.toFile());
+        access.setClientKeyAlgo("EC");
+        return new KubernetesClientBuilder().withConfig(access).build();
     }
 
     private ApiServer startApi(int port) throws Exception {
@@ -144,6 +148,80 @@ class RouterWatchTest {
 
         quota.delete();
         awaitStatus(200);
+    }
+
+    @Test
+    void routerThatCannotListSuspensionsAddsNoProject() throws Exception {
+        deploy();
+        declareSuspensions();
+        LiveRoutes saved = new LiveRoutes();
+        saved.apply(RouterFixture.ZONE, List.of(), List.of());
+        LiveRoutes unsaved = new LiveRoutes();
+        try (KubernetesClient router = withEarlierRoles();
+                KubernetesRoutes fresh = new KubernetesRoutes(router, unsaved);
+                KubernetesRoutes restarted = new KubernetesRoutes(router, saved)) {
+            fresh.start();
+            restarted.start();
+            await().until(restarted::isSynced);
+            assertThat(saved.keys()).doesNotContain("shops/shop");
+            assertThat(unsaved.get().zone()).isNull();
+
+            allow("resourcequotas");
+            await().until(() ->
+                    saved.keys().contains("shops/shop") && unsaved.keys().contains("shops/shop"));
+        }
+    }
+
+    @Test
+    void routerFollowsReplicasThroughoutAnUpgradeOfItsRoles() throws Exception {
+        deploy();
+        LiveRoutes live = new LiveRoutes();
+        try (KubernetesClient router = withEarlierRoles()) {
+            try (KubernetesRoutes watch = new KubernetesRoutes(router, live)) {
+                watch.start();
+                await().until(() -> live.keys().contains("shops/shop"));
+            }
+            declareSuspensions();
+            makePod("shop-1", true);
+            try (KubernetesRoutes watch = new KubernetesRoutes(router, live)) {
+                watch.start();
+                await().until(watch::isSynced);
+                assertThat(live.saved().applications())
+                        .filteredOn(routes -> routes.key().equals("shops/shop"))
+                        .singleElement()
+                        .satisfies(routes -> assertThat(routes.alive()).hasSize(1));
+            }
+        }
+    }
+
+    private void declareSuspensions() {
+        client.resource(RouterFixture.ZONE.toConfigMap())
+                .edit(settings -> settings.edit()
+                        .editMetadata()
+                        .addToAnnotations(Annotations.SUSPENSIONS, "true")
+                        .endMetadata()
+                        .build());
+    }
+
+    private KubernetesClient withEarlierRoles() throws Exception {
+        List.of("applications", "ingresses", "pods", "nodes", "services", "configmaps")
+                .forEach(this::allow);
+        return connect("router", "routers", folder.resolve("router.kubeconfig"));
+    }
+
+    private void allow(String resource) {
+        client.resourceList("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: %1$s}
+                rules: [{apiGroups: ['*'], resources: [%1$s], verbs: [get, list, watch]}]
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: %1$s}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %1$s}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: routers}]
+                """.formatted(resource)).create();
     }
 
     @Test

@@ -7,10 +7,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.FieldManagers;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.RouterMachines;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
@@ -21,6 +24,7 @@ import net.statemesh.launcher.pki.ZonePki;
 import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.ZoneInstaller;
+import org.jspecify.annotations.Nullable;
 
 /** Installs what the API server of a zone with control machines must hold. */
 final class ZoneObjects {
@@ -28,20 +32,31 @@ final class ZoneObjects {
 
     /** Prefers the API server's settings, because another control machine may have changed them. */
     static ZoneSettings settings(KubernetesClient administrator, ControlMachine machine) {
-        ConfigMap present = administrator
+        return settings(stored(administrator), machine);
+    }
+
+    private static ZoneSettings settings(@Nullable ConfigMap present, ControlMachine machine) {
+        return present == null ? machine.settings() : SettingChanges.validated(() -> ZoneSettings.from(present));
+    }
+
+    private static @Nullable ConfigMap stored(KubernetesClient administrator) {
+        return administrator
                 .configMaps()
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)
                 .get();
-        return present == null ? machine.settings() : SettingChanges.validated(() -> ZoneSettings.from(present));
     }
 
     static ZoneSettings changeSettings(
             KubernetesClient administrator, ControlMachine machine, UnaryOperator<ZoneSettings> change) {
-        ZoneSettings changed = change.apply(settings(administrator, machine));
-        administrator
-                .resource(changed.toConfigMap())
-                .patch(ServerSideApply.as(FieldManagers.INSTALL), changed.toConfigMap());
+        ConfigMap present = stored(administrator);
+        ZoneSettings changed = change.apply(settings(present, machine));
+        ConfigMap next = changed.toConfigMap();
+        // The annotation describes the installed roles, which do not change here.
+        if (present != null && ObjectMetadata.annotations(present).containsKey(Annotations.SUSPENSIONS)) {
+            next.getMetadata().setAnnotations(Map.of(Annotations.SUSPENSIONS, "true"));
+        }
+        administrator.resource(next).patch(ServerSideApply.as(FieldManagers.INSTALL), next);
         return changed;
     }
 

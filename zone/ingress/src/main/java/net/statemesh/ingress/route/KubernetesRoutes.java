@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
@@ -99,7 +100,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         nodes.addEventHandler(new DeadNodes(deadNodes, this::noteNode));
         settings.addEventHandler(onChange(any -> ""));
         domains = new DomainWatch(client, this::noteChange);
-        suspensions = new SuspensionWatch(client, () -> noteChange(""));
+        suspensions = new SuspensionWatch(client, settings.getStore(), routes, () -> noteChange(""));
         region = new RegionWatch(client, this::noteChange);
         ingresses = new IngressWatch(client, applications, pods, domains, this::noteChange);
         routers = informer(
@@ -277,8 +278,9 @@ public final class KubernetesRoutes implements AutoCloseable {
             understood(key, () -> ingresses.routes(key, zone, pod -> !isLost(pod)))
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
-        wanted.removeIf(each -> suspensions.covers(each.key()));
-        touched.stream().filter(suspensions::covers).forEach(removed::add);
+        Predicate<String> withheld = suspensions.withheld();
+        wanted.removeIf(each -> withheld.test(each.key()));
+        touched.stream().filter(withheld).forEach(removed::add);
         removed.remove(ConsoleRoutes.KEY);
         console.routes(zone).ifPresentOrElse(wanted::add, () -> removed.add(ConsoleRoutes.KEY));
         routes.apply(zone, wanted, removed, lost(zone));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.install;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -170,6 +171,15 @@ public final class ZoneManifests {
                 ConsoleManifests.membersRole(),
                 Roles.zoneReader(),
                 Roles.zoneReaderBinding(),
-                settings.toConfigMap());
+                declaringSuspensions(settings.toConfigMap()));
+    }
+
+    /** The installer of an earlier release removes the annotation, as it removes the routers' permission. */
+    private static ConfigMap declaringSuspensions(ConfigMap settings) {
+        return settings.edit()
+                .editMetadata()
+                .addToAnnotations(Annotations.SUSPENSIONS, "true")
+                .endMetadata()
+                .build();
     }
 }

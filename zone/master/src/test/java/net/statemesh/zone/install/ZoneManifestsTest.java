@@ -15,6 +15,15 @@ class ZoneManifestsTest {
             new ZoneSettings("local-1", "statemesh.localhost", 8443, 8080, "10.64.0.1:5000");
 
     @Test
+    void settingsDeclareSuspensionsAfterTheRolesAreApplied() {
+        var last = ZoneManifests.objects(new ZoneSettings("prod", "example.test", 443, 80, ""))
+                .getLast();
+
+        assertThat(last.getMetadata().getName()).isEqualTo("zone");
+        assertThat(last.getMetadata().getAnnotations()).containsEntry("statemesh.net/suspensions", "true");
+    }
+
+    @Test
     void namespacesComeBeforeWhatLivesInThem() {
         List<HasMetadata> objects = ZoneManifests.kept(SETTINGS);
         for (int i = 0; i < objects.size(); i++) {
