@@ -13,15 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.Rbac;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.EgressSettings;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.host.HostNetworks;
+import net.statemesh.node.host.TableWatch;
 import net.statemesh.zone.queue.WorkQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +39,7 @@ public final class EgressGateway implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration MIN_PAUSE = Duration.ofMillis(100);
     private static final long AUDIT_MILLIS = 2_000;
+    private static final long USUAL_TABLE_ENTRIES = 65_536;
     private static final Path NETFILTER = Path.of("/proc/sys/net/netfilter");
     private static final Logger LOG = LoggerFactory.getLogger(EgressGateway.class);
 
@@ -48,6 +52,7 @@ public final class EgressGateway implements AutoCloseable {
     private final Parts parts = new Parts();
     private final WorkQueue<String> wakeups = new WorkQueue<>();
     private final ForwardedBytes forwarded = new ForwardedBytes();
+    private final AtomicBoolean tableIsLost = new AtomicBoolean();
     private final ZoneAddresses zone;
     private final Ipv4Range address;
     private final Owners owners;
@@ -65,7 +70,11 @@ public final class EgressGateway implements AutoCloseable {
         this.owners = owners;
         socket = parts.keep(new DatagramSocket(Announcement.at(address)));
         watches = parts.keep(new GatewayWatches(client, zone, () -> wakeups.add(NAME)));
-        Daemon loop = Daemon.start("egress-gateway", Set.of(IOException.class), this::turn);
+        parts.keep(TableWatch.start(EgressTunnel.TABLE, () -> {
+            tableIsLost.set(true);
+            wakeups.add(NAME);
+        }));
+        Daemon loop = Daemon.start("egress-gateway", Set.of(IOException.class, StateMeshException.class), this::turn);
         parts.keep(loop::closeAndWait);
     }
 
@@ -126,9 +135,15 @@ public final class EgressGateway implements AutoCloseable {
             return;
         }
         GatewayPlan plan = new GatewayPlan(
-                settings, known.zone(), known.senders(), HostNetworks.read(), EgressTunnel.machineIsRouter(), isFull());
+                settings,
+                known.zone(),
+                known.senders(),
+                HostNetworks.read(),
+                EgressTunnel.machineIsRouter(),
+                isFull(),
+                projectLimits());
         long now = ZoneEgress.nowMillis();
-        if (!plan.equals(installed) || now >= nextAuditMillis) {
+        if (tableIsLost.getAndSet(false) || !plan.equals(installed) || now >= nextAuditMillis) {
             apply(plan);
             nextAuditMillis = now + AUDIT_MILLIS;
         }
@@ -176,6 +191,12 @@ public final class EgressGateway implements AutoCloseable {
     private static boolean isFull() throws IOException {
         return Files.exists(NETFILTER.resolve("nf_conntrack_max"))
                 && number("nf_conntrack_count") > number("nf_conntrack_max") / 2;
+    }
+
+    /** The setting is missing until the first rules have loaded the kernel module. */
+    private static ProjectLimits projectLimits() throws IOException {
+        return new ProjectLimits(
+                Files.exists(NETFILTER.resolve("nf_conntrack_max")) ? number("nf_conntrack_max") : USUAL_TABLE_ENTRIES);
     }
 
     private static long number(String setting) throws IOException {

@@ -4,14 +4,17 @@ package net.statemesh.node.egress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.machine.EgressTraffic;
 import net.statemesh.machine.Ipv4Range;
-import net.statemesh.machine.SystemProgram;
+import net.statemesh.node.NodeErrors;
+import net.statemesh.node.host.NftTable;
+import net.statemesh.node.process.SystemCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,21 +26,20 @@ public final class EgressTunnel {
     static final int PORT = 21_837;
 
     /** The family includes IPv6, on which the kernel also opens the port. */
-    static final String TABLE = "inet statemesh-egress";
+    static final NftTable TABLE = new NftTable("inet", "statemesh-egress", "to_host");
 
     private static final String DEVICE = EgressTraffic.INTERFACE;
     private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
     private static final int MTU_BYTES = 1360;
     private static final int COALESCING_NANOS = 200_000;
-    private static final int MAX_OUTPUT_BYTES = 64 << 20;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Logger LOG = LoggerFactory.getLogger(EgressTunnel.class);
 
     private EgressTunnel() {}
 
     /** Replaces the rules, and then opens the port that they guard. Named sets keep their elements. */
     static void install(ZoneAddresses zone, Ipv4Range address, String chains) throws IOException {
-        run("nft -f -", """
+        NftTable.apply(
+                """
                 define tunnel = "%s"
                 define port = %s
                 define zone = %s
@@ -48,8 +50,7 @@ public final class EgressTunnel {
                 flush table %7$s
                 table %7$s {
                 %8$s}
-                """.formatted(
-                        DEVICE, PORT, zone.range(), zone.control(), address, EgressTraffic.MARK, TABLE, chains));
+                """.formatted(DEVICE, PORT, zone.range(), zone.control(), address, EgressTraffic.MARK, TABLE, chains));
         if (!exists()) {
             run("ip link add %s type vxlan external gpe dstport %s".formatted(DEVICE, PORT), "");
             coalesceSegments();
@@ -72,7 +73,7 @@ public final class EgressTunnel {
                     "unshare --mount sh -e",
                     "mount -t sysfs sysfs /sys/class; echo %s >/sys/class/class/net/%s/gro_flush_timeout"
                             .formatted(COALESCING_NANOS, DEVICE));
-        } catch (IOException e) {
+        } catch (StateMeshException e) {
             LOG.warn("the egress tunnel works without receive offload: {}", e.getMessage());
         }
     }
@@ -81,13 +82,8 @@ public final class EgressTunnel {
         return Files.exists(SETTINGS.resolve(DEVICE));
     }
 
-    /** A reload of the machine's firewall deletes the table. */
     static boolean isIntact() {
-        try {
-            return exists() && run("nft list chain " + TABLE + " to_host", "").contains("drop");
-        } catch (IOException e) {
-            return false;
-        }
+        return exists() && TABLE.isIntact();
     }
 
     static boolean machineIsRouter() throws IOException {
@@ -115,7 +111,7 @@ public final class EgressTunnel {
             forwardReplies(false);
             run("ip link delete " + DEVICE, "");
         }
-        run("nft -f -", "add table " + TABLE + "\ndelete table " + TABLE + "\n");
+        TABLE.remove();
     }
 
     /** Puts a set into a rule. An empty set, which nft rejects, matches nothing and so needs no rule. */
@@ -130,21 +126,7 @@ public final class EgressTunnel {
                 .filter(range -> ranges.stream().noneMatch(other -> !other.equals(range) && other.contains(range)));
     }
 
-    static String run(String command, String input) throws IOException {
-        try {
-            SystemProgram.Result result = SystemProgram.of(new ProcessBuilder(command.split(" ", -1)))
-                    .input(input)
-                    .limit(TIMEOUT)
-                    .keep(MAX_OUTPUT_BYTES)
-                    .run();
-            if (!result.succeeded()) {
-                throw new IOException(
-                        "'" + command + "' failed: " + result.errors().strip());
-            }
-            return result.output();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("'" + command + "' was interrupted", e);
-        }
+    static String run(String command, String input) {
+        return SystemCommand.output(NodeErrors.NETWORK, List.of(command.split(" ", -1)), input);
     }
 }

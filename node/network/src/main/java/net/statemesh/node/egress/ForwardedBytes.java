@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.egress;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import net.statemesh.machine.Ipv4Range;
@@ -17,7 +16,7 @@ final class ForwardedBytes {
     /** Nothing collects the counts in a zone without billing. */
     private boolean collected;
 
-    static Map<Ipv4Range, Long> read() throws IOException {
+    static Map<Ipv4Range, Long> read() {
         Map<Ipv4Range, Long> counters = new HashMap<>();
         Json.treeOrMissing(EgressTunnel.run("nft --json list set " + EgressTunnel.TABLE + " sent", ""))
                 .findParents("val")

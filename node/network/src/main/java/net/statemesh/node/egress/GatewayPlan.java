@@ -30,7 +30,8 @@ record GatewayPlan(
         Senders senders,
         HostNetworks host,
         boolean isRouter,
-        boolean isFull) {
+        boolean isFull,
+        ProjectLimits projectLimits) {
     private static final int MAX_PODS = 262_144;
     private static final int MAX_CONNECTIONS_PER_POD = 8192;
     private static final int CONNECTIONS_PER_SECOND = 1000;
@@ -40,6 +41,8 @@ record GatewayPlan(
             set sent { type ipv4_addr; flags dynamic, timeout; timeout 10m; size %1$s; }
             set rates { type ipv4_addr; flags dynamic, timeout; timeout 1m; size %1$s; }
             set connections { type ipv4_addr; flags dynamic; size %1$s; }
+            set project_rates { type mark; flags dynamic, timeout; timeout 2m; size %1$s; }
+            set project_connections { type mark; flags dynamic; size %1$s; }
             <node chains>
             chain destinations {
               ip daddr $zone counter drop
@@ -55,10 +58,14 @@ record GatewayPlan(
               <pods>
               counter drop
             }
+            chain projects {
+              <projects>
+            }
             chain opening {
               <full>
               update @rates { ip saddr limit rate over %2$s/second burst %3$s packets } counter drop
               add @connections { ip saddr ct count over %3$s } counter drop
+              ct status & confirmed == 0 jump projects
               ct mark set $admitted
             }
             chain marking {
@@ -151,6 +158,7 @@ record GatewayPlan(
                 .replace("<machines>", rule("ip daddr {} goto public", machines()))
                 .replace("<blocked>", rule("ip daddr {} counter drop", EgressTunnel.disjoint(blocked)))
                 .replace("<ports>", publicPorts())
+                .replace("<projects>", projectLimits.rules(senders))
                 .replace("<full>", isFull ? "counter drop" : "")
                 .replace(
                         "<foreign>",

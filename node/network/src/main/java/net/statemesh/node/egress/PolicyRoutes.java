@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.egress;
 
-import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +49,7 @@ record PolicyRoutes(Set<Rule> rules, Set<Route> routes) {
     }
 
     /** Reads text, because the JSON of a tunnel's route has duplicate keys. */
-    static PolicyRoutes read() throws IOException {
+    static PolicyRoutes read() {
         String listed = EgressTunnel.run("ip -4 -batch -", "rule show\nroute show table all" + PROTOCOL + "\n");
         return new PolicyRoutes(
                 RULE.matcher(listed)
@@ -76,7 +75,7 @@ record PolicyRoutes(Set<Rule> rules, Set<Route> routes) {
     }
 
     /** Adds before it deletes, so that no packet reaches the main table in between. */
-    void replace(PolicyRoutes present) throws IOException {
+    void replace(PolicyRoutes present) {
         Set<String> keys = routes.stream().map(Route::key).collect(Collectors.toSet());
         String commands = Stream.of(
                         routes.stream()

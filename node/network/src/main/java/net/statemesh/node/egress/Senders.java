@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,8 +23,13 @@ import net.statemesh.machine.Ipv4Range;
  * @param nodes the pod ranges by the mesh address of their node
  * @param pods by their address
  * @param fixed the fixed addresses by project
+ * @param uids the UIDs of the namespaces that have pods, by project
  */
-record Senders(Map<Ipv4Range, Ipv4Range> nodes, Map<Ipv4Range, Sender> pods, Map<String, Ipv4Range> fixed) {
+record Senders(
+        Map<Ipv4Range, Ipv4Range> nodes,
+        Map<Ipv4Range, Sender> pods,
+        Map<String, Ipv4Range> fixed,
+        Map<String, String> uids) {
     record Sender(String project, String pod) {}
 
     /** A node writes its pods' addresses, so they count only within the range that the zone has granted to it. */
@@ -34,11 +40,11 @@ record Senders(Map<Ipv4Range, Ipv4Range> nodes, Map<Ipv4Range, Sender> pods, Map
                 .flatMap(Ipv4Range::parse)
                 .filter(zone::isPodRange)
                 .ifPresent(range -> ranges.put(node.getMetadata().getName(), range)));
-        Set<String> projects = new HashSet<>();
+        Map<String, String> uids = new HashMap<>();
         Map<String, Ipv4Range> fixed = new HashMap<>();
         for (Namespace namespace : namespaces) {
             String name = namespace.getMetadata().getName();
-            projects.add(name);
+            uids.put(name, Objects.requireNonNullElse(namespace.getMetadata().getUid(), name));
             EgressSettings.fixedAddress(namespace).ifPresent(address -> fixed.put(name, address));
         }
         Map<Ipv4Range, Sender> senders = new HashMap<>();
@@ -48,7 +54,7 @@ record Senders(Map<Ipv4Range, Ipv4Range> nodes, Map<Ipv4Range, Sender> pods, Map
             Sender sender = new Sender(
                     pod.getMetadata().getNamespace(), pod.getMetadata().getName());
             Ipv4Range address = addressOf(pod).orElse(null);
-            if (range != null && address != null && range.contains(address) && projects.contains(sender.project())) {
+            if (range != null && address != null && range.contains(address) && uids.containsKey(sender.project())) {
                 Sender other = senders.put(address, sender);
                 if (other != null && !other.project().equals(sender.project())) {
                     ambiguous.add(address);
@@ -56,10 +62,12 @@ record Senders(Map<Ipv4Range, Ipv4Range> nodes, Map<Ipv4Range, Sender> pods, Map
             }
         }
         senders.keySet().removeAll(ambiguous);
+        uids.keySet().retainAll(senders.values().stream().map(Sender::project).collect(Collectors.toSet()));
         return new Senders(
                 ranges.values().stream().distinct().collect(Collectors.toMap(zone::nodeAddressOf, range -> range)),
                 senders,
-                fixed);
+                fixed,
+                uids);
     }
 
     private static Optional<Ipv4Range> addressOf(Pod pod) {

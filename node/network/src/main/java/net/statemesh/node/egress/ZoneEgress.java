@@ -29,6 +29,7 @@ import net.statemesh.node.NodeErrors;
 import net.statemesh.node.event.EventSink;
 import net.statemesh.node.host.EgressRules;
 import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.host.TableWatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +70,11 @@ public final class ZoneEgress implements AutoCloseable {
         DatagramSocket socket = parts.keep(new DatagramSocket(Announcement.at(node.address())));
         Daemon listener = Daemon.start("egress-gateways", Set.of(IOException.class), () -> receive(socket));
         parts.keep(listener::closeAndWait);
-        Daemon routes = Daemon.start("egress-routes", Set.of(IOException.class), () -> {
+        parts.keep(TableWatch.maintain(EgressTunnel.TABLE, "egress-routes", () -> {
             reconcile();
             warn(events);
             return INTERVAL;
-        });
-        parts.keep(routes::closeAndWait);
+        }));
     }
 
     public void follow(Supplier<List<Namespace>> watched) {
@@ -90,7 +90,7 @@ public final class ZoneEgress implements AutoCloseable {
     public void protectSandboxes() {
         try {
             reconcile();
-        } catch (IOException e) {
+        } catch (IOException | StateMeshException e) {
             throw new StateMeshException(
                     NodeErrors.NETWORK,
                     "egress through the zone cannot be set up: " + e.getMessage(),

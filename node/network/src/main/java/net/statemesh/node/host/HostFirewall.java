@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.host;
 
-import java.util.List;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.machine.RegionTraffic;
-import net.statemesh.node.NodeErrors;
-import net.statemesh.node.process.SystemCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,10 +13,7 @@ import org.slf4j.LoggerFactory;
  * {@code nft flush ruleset} cannot remove them.
  */
 public final class HostFirewall {
-    private static final String TABLE = "ip statemesh-network";
-
-    /** Adding the table first lets the deletion succeed if there is none. */
-    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+    public static final NftTable TABLE = new NftTable("ip", "statemesh-network", "arriving");
 
     /** Bounds one pod's share of the machine's connection tracking table. */
     private static final int MAX_CONNECTIONS_PER_POD = 8192;
@@ -85,8 +78,7 @@ public final class HostFirewall {
 
     public HostFirewall(NodeAddresses node) {
         ZoneAddresses zone = node.zone();
-        rules = REMOVAL
-                + """
+        rules = """
                 define mesh = "smesh*"
                 define zone = %s
                 define machines = %s
@@ -98,30 +90,25 @@ public final class HostFirewall {
                 table %s {
                 %s}
                 """.formatted(
-                                zone.range(),
-                                zone.machines(),
-                                zone.control(),
-                                node.address(),
-                                node.gateway(),
-                                node.pods(),
-                                RegionTraffic.MARK,
-                                TABLE,
-                                CHAINS);
+                        zone.range(),
+                        zone.machines(),
+                        zone.control(),
+                        node.address(),
+                        node.gateway(),
+                        node.pods(),
+                        RegionTraffic.MARK,
+                        TABLE,
+                        CHAINS);
     }
 
     /** Replaces the table in one transaction. */
     public void install() {
-        apply(rules);
+        TABLE.replace(rules);
     }
 
-    /**
-     * Installs the table again if it is gone, as it is after a reload of the machine's own firewall. Changed rules are
-     * not detected.
-     */
+    /** Installs the table again if it is gone. */
     public void repair() {
-        try {
-            SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "list chain " + TABLE + " leaving"));
-        } catch (StateMeshException e) {
+        if (!TABLE.isIntact()) {
             LOG.warn("the nftables table {} is missing and will be installed again", TABLE);
             install();
         }
@@ -129,10 +116,6 @@ public final class HostFirewall {
 
     /** Removes the table if it exists. */
     public static void remove() {
-        apply(REMOVAL);
-    }
-
-    private static void apply(String script) {
-        SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "-f", "-"), script);
+        TABLE.remove();
     }
 }

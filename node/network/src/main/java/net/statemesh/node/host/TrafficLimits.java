@@ -7,21 +7,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.OptionalLong;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.machine.Ipv4Range;
-import net.statemesh.node.NodeErrors;
-import net.statemesh.node.process.SystemCommand;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Enforces the operator's bandwidth and monthly traffic on pods. The node's own traffic always passes, so it stays ready. */
 public final class TrafficLimits {
-    private static final String TABLE = "ip statemesh-limits";
-    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+    public static final NftTable TABLE = new NftTable("ip", "statemesh-limits", "forwarded");
 
     /** The rest of the monthly traffic is for moving the replicas away. */
     private static final int MOVE_AT_PERCENT = 90;
@@ -81,7 +76,7 @@ public final class TrafficLimits {
     }
 
     public static void remove() {
-        apply("");
+        TABLE.remove();
     }
 
     private String rules(boolean isCutOff, OptionalLong bitsPerSecond) {
@@ -115,22 +110,9 @@ public final class TrafficLimits {
     }
 
     private void install(String rules) {
-        if (!rules.equals(installed) || (!rules.isEmpty() && !tableExists())) {
-            apply(rules);
+        if (!rules.equals(installed) || (!rules.isEmpty() && !TABLE.isIntact())) {
+            TABLE.replace(rules);
             installed = rules;
         }
-    }
-
-    private static boolean tableExists() {
-        try {
-            SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "list chain " + TABLE + " forwarded"));
-            return true;
-        } catch (StateMeshException _) {
-            return false;
-        }
-    }
-
-    private static void apply(String rules) {
-        SystemCommand.run(NodeErrors.NETWORK, List.of("nft", "-f", "-"), REMOVAL + rules);
     }
 }

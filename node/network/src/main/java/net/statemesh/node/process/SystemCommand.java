@@ -12,6 +12,8 @@ import net.statemesh.machine.SystemProgram;
 public final class SystemCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_OUTPUT_BYTES = 4_096;
+    private static final Duration BULK_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_BULK_BYTES = 64 << 20;
 
     private SystemCommand() {}
 
@@ -21,18 +23,25 @@ public final class SystemCommand {
     }
 
     public static void run(ErrorCode code, List<String> command, String input) {
+        execute(code, command, SystemProgram.of(command).input(input).keep(MAX_OUTPUT_BYTES), TIMEOUT);
+    }
+
+    /** Returns the standard output of a command that may read or write the rules of a whole zone. */
+    public static String output(ErrorCode code, List<String> command, String input) {
+        SystemProgram program = SystemProgram.of(new ProcessBuilder(command));
+        return execute(code, command, program.input(input).keep(MAX_BULK_BYTES), BULK_TIMEOUT);
+    }
+
+    private static String execute(ErrorCode code, List<String> command, SystemProgram program, Duration timeout) {
         try {
-            SystemProgram.Result ended = SystemProgram.of(command)
-                    .input(input)
-                    .limit(TIMEOUT)
-                    .keep(MAX_OUTPUT_BYTES)
-                    .run();
+            SystemProgram.Result ended = program.limit(timeout).run();
             if (ended.late()) {
-                throw failed(code, command, "did not finish within " + TIMEOUT.toSeconds() + " s");
+                throw failed(code, command, "did not finish within " + timeout.toSeconds() + " s");
             }
             if (!ended.succeeded()) {
-                throw failed(code, command, ended.output().strip());
+                throw failed(code, command, (ended.errors().isBlank() ? ended.output() : ended.errors()).strip());
             }
+            return ended.output();
         } catch (IOException e) {
             throw failed(code, command, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

@@ -44,6 +44,7 @@ import net.statemesh.node.host.HostFirewall;
 import net.statemesh.node.host.HostNetworks;
 import net.statemesh.node.host.IptablesExceptions;
 import net.statemesh.node.host.NodeAddresses;
+import net.statemesh.node.host.TableWatch;
 import net.statemesh.node.host.TrafficLimits;
 import net.statemesh.node.kube.LostNodes;
 import net.statemesh.node.kube.NodeApi;
@@ -208,7 +209,7 @@ public final class NetworkService implements AutoCloseable {
     public void limitTraffic(Path operatorSettings) {
         TrafficLimits limits =
                 new TrafficLimits(config.stateDirectory(), config.addresses().pods());
-        parts.keep(Daemon.start("traffic-limits", Set.of(StateMeshException.class, IOException.class), () -> {
+        parts.keep(TableWatch.maintain(TrafficLimits.TABLE, "traffic-limits", () -> {
             limits.enforce(OperatorSettings.read(operatorSettings), Instant.now());
             return HOST_CHECK_INTERVAL;
         }));
@@ -248,7 +249,7 @@ public final class NetworkService implements AutoCloseable {
         HostFirewall firewall = new HostFirewall(config.addresses());
         firewall.install();
         blockHostNetworks();
-        parts.keep(Daemon.start("host-guard", Set.of(StateMeshException.class, IOException.class), () -> {
+        parts.keep(TableWatch.maintain(HostFirewall.TABLE, "host-guard", () -> {
             blockHostNetworks();
             firewall.repair();
             IptablesExceptions.ensure(config.addresses().pods());

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
+import net.statemesh.node.host.NetlinkSocket;
 
 /** The translated connections of pods in the kernel's table. The constants are from linux/netfilter/nfnetlink_conntrack.h. */
 final class Conntrack implements AutoCloseable {

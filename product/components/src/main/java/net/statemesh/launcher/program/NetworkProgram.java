@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import net.statemesh.api.node.OperatorSettings;
-import net.statemesh.daemon.Daemon;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.ZoneProfile;
@@ -19,6 +18,7 @@ import net.statemesh.launcher.role.Role;
 import net.statemesh.launcher.role.RoleLife;
 import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.shared.SharedProcess;
+import net.statemesh.machine.Parts;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.disk.DiskUse;
 import net.statemesh.node.pod.ForcedStop;
@@ -97,7 +97,7 @@ public final class NetworkProgram implements Program {
         NetworkConfig config = NetworkOptions.config(options);
         try (RoleLife life = new RoleLife();
                 NetworkService service = start(config, options);
-                Daemon _ = ContainerdProgram.firewall(
+                Parts _ = ContainerdProgram.firewall(
                                 new NodeFolder(options.file("--kubeconfig").resolveSibling("")), config.egress())
                         .keepCurrent();
                 NodeMeter _ = options.text("--node-key") == null

@@ -10,9 +10,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.Sha256;
@@ -105,7 +107,13 @@ class ImagePullsTest implements IsolatedScenario {
         firewall.refresh();
         PullFirewall.remove();
         CLOSED.forEach(host -> assertThat(routesTo(host)).as(host).hasSize(3));
-        firewall.refresh();
+        try (var _ = firewall.keepCurrent()) {
+            Callable<Boolean> restored = () -> Command.attempt(List.of("nft", "list chain inet statemesh-pulls pulls"))
+                    .succeeded();
+            await().until(restored);
+            shell("nft flush ruleset");
+            await().atMost(Duration.ofSeconds(8)).until(restored); // The periodic check comes later.
+        }
         assertThat(routesTo(LAN)).isEmpty();
         enroll(paths, "192.168.7.3");
         firewall.refresh();

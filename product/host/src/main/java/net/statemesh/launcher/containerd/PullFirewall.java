@@ -9,26 +9,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.service.Service;
-import net.statemesh.daemon.Daemon;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.machine.Parts;
 import net.statemesh.node.host.EgressRules;
 import net.statemesh.node.host.HostNetworks;
+import net.statemesh.node.host.NftTable;
+import net.statemesh.node.host.TableWatch;
 
 /**
  * Keeps containerd away from the addresses that pods cannot reach. It filters the connections of containerd's cgroup, so it also covers
  * redirects, token realms, foreign layers and DNS names. Not thread-safe.
  */
 public final class PullFirewall {
-    private static final String TABLE = "inet statemesh-pulls";
-    private static final String REMOVAL = "add table " + TABLE + "\ndelete table " + TABLE + "\n";
+    /** Listing the chain {@code leaving} would make nft search all cgroups for each rule. */
+    private static final NftTable TABLE = new NftTable("inet", "statemesh-pulls", "pulls");
+
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Path RESOLVERS = Path.of("/etc/resolv.conf");
 
@@ -58,7 +59,7 @@ public final class PullFirewall {
             mv "$binding.new" "$binding"
             flock "${binding%/*}" nft -f "$binding"
             exec "$@"
-            """.replace("TABLE", TABLE);
+            """.replace("TABLE", TABLE.toString());
 
     private final NodeFolder folder;
     private final EgressRules egress;
@@ -90,8 +91,8 @@ public final class PullFirewall {
         write(rules(), render(zone));
     }
 
-    public Daemon keepCurrent() {
-        return Daemon.start("pull-firewall", Set.of(IOException.class, StateMeshException.class), () -> {
+    public Parts keepCurrent() {
+        return TableWatch.maintain(TABLE, "pull-firewall", () -> {
             refresh();
             return INTERVAL;
         });
@@ -104,11 +105,7 @@ public final class PullFirewall {
             return;
         }
         String wanted = render(state.get().zone());
-        // Listing the other chain would make nft search all cgroups for each rule.
-        if (write(rules(), wanted)
-                || !wanted.equals(loaded)
-                || !Command.attempt(List.of("nft", "list chain " + TABLE + " pulls"))
-                        .succeeded()) {
+        if (write(rules(), wanted) || !wanted.equals(loaded) || !TABLE.isIntact()) {
             Command.run(List.of("flock", ContainerdPaths.STATE.toString(), "nft", "-f", BINDING.toString()));
             loaded = wanted;
         }
@@ -116,7 +113,7 @@ public final class PullFirewall {
 
     /** Removes the table if it exists. */
     public static void remove() {
-        Command.run(List.of("nft", "-f", "-"), REMOVAL);
+        TABLE.remove();
     }
 
     /** IPv6 is closed, as it is for pods, because a LAN's addresses cannot be told from public ones. */
@@ -133,7 +130,7 @@ public final class PullFirewall {
                 .sorted()
                 .map(range -> "ip daddr " + range + " goto refuse")
                 .collect(Collectors.joining("\n    "));
-        return REMOVAL + """
+        return TABLE.removal() + """
                 table %s {
                   chain refuse {
                     meta l4proto tcp counter reject with tcp reset

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.node.trace;
+package net.statemesh.node.host;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -9,11 +9,12 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.machine.CLibrary;
 
 /** A netfilter socket of netlink(7), in the network namespace of the thread that opens it. It is not thread-safe. */
-final class NetlinkSocket implements AutoCloseable {
+public final class NetlinkSocket implements AutoCloseable {
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW_NONBLOCK_CLOEXEC = 0x80803;
     private static final int NETLINK_NETFILTER = 12;
@@ -22,6 +23,8 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int SO_RCVBUFFORCE = 33;
     private static final int SO_ATTACH_FILTER = 26;
     private static final int FILTER_BYTES = 16;
+    private static final short POLLIN = 1;
+    private static final int EINTR = 4;
     private static final int EAGAIN = 11;
     private static final int ENOBUFS = 105;
     private static final int ADDRESS_BYTES = 12;
@@ -32,6 +35,7 @@ final class NetlinkSocket implements AutoCloseable {
     private static final MethodHandle SET_OPTION = function("setsockopt");
     private static final MethodHandle SEND = function("send");
     private static final MethodHandle RECEIVE = function("recv");
+    private static final MethodHandle POLL = function("poll");
     private static final MethodHandle CLOSE = function("close");
 
     private final MemorySegment errno = Arena.ofAuto().allocate(Linker.Option.captureStateLayout());
@@ -39,11 +43,11 @@ final class NetlinkSocket implements AutoCloseable {
     private int descriptor;
     private boolean hasOverflowed;
 
-    NetlinkSocket() throws IOException {
+    public NetlinkSocket() throws IOException {
         descriptor = checked("socket", call(SOCKET, AF_NETLINK, SOCK_RAW_NONBLOCK_CLOEXEC, NETLINK_NETFILTER, 0, 0));
     }
 
-    void subscribe(int groups, int queueBytes) throws IOException {
+    public void subscribe(int groups, int queueBytes) throws IOException {
         view().putInt(queueBytes);
         if (call(SET_OPTION, descriptor, SOL_SOCKET, SO_RCVBUFFORCE, buffer.address(), Integer.BYTES) < 0) {
             checked("setsockopt", call(SET_OPTION, descriptor, SOL_SOCKET, SO_RCVBUF, buffer.address(), Integer.BYTES));
@@ -53,7 +57,7 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     /** Installs a classic BPF filter. Each instruction has an opcode, a jump offset for false, and an operand. */
-    void filter(int[]... instructions) throws IOException {
+    public void filter(int[]... instructions) throws IOException {
         ByteBuffer program = view().putShort((short) instructions.length);
         program.position(Long.BYTES).putLong(buffer.address() + FILTER_BYTES);
         for (int[] each : instructions) {
@@ -64,13 +68,22 @@ final class NetlinkSocket implements AutoCloseable {
                 call(SET_OPTION, descriptor, SOL_SOCKET, SO_ATTACH_FILTER, buffer.address(), FILTER_BYTES));
     }
 
-    void send(byte[] message) throws IOException {
+    public void send(byte[] message) throws IOException {
         view().put(message);
         checked("send", call(SEND, descriptor, buffer.address(), message.length, 0, 0));
     }
 
+    /** Blocks a platform thread until a datagram may be queued. Another thread may close the socket meanwhile. */
+    void await(Duration longest) throws IOException {
+        view().putInt(descriptor).putShort(POLLIN).putShort((short) 0);
+        int result = call(POLL, buffer.address(), 1, longest.toMillis(), 0, 0);
+        if (result != -EINTR) {
+            checked("poll", result);
+        }
+    }
+
     /** Returns a queued datagram, which is valid until the next call. */
-    Optional<ByteBuffer> receive() throws IOException {
+    public Optional<ByteBuffer> receive() throws IOException {
         while (true) {
             int bytes = call(RECEIVE, descriptor, buffer.address(), MAX_DATAGRAM_BYTES, 0, 0);
             if (bytes != -ENOBUFS) {
@@ -81,7 +94,7 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     /** Returns whether the kernel has dropped datagrams since the last call. */
-    boolean takeOverflow() {
+    public boolean takeOverflow() {
         boolean result = hasOverflowed;
         hasOverflowed = false;
         return result;
