@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Measures failed requests and the time to recovery when a node is powered off. */
+/** Measures how quickly a running zone starts workloads, and how it recovers when a node is powered off. */
 @NullMarked
 package net.statemesh.bench.failover;
 
