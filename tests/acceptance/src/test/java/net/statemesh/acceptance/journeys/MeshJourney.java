@@ -10,7 +10,7 @@ import net.statemesh.acceptance.Companion;
 import net.statemesh.acceptance.Replicas;
 
 /** Replicas on different machines call each other, and tcpdump on the network between the machines sees none of their plaintext. */
-final class MeshJourney extends Journey {
+final class MeshJourney extends Journey implements Journey.WithFinish {
     private static final String SECRET = "customer-plaintext";
     private static final String PROBE = "unencrypted-probe";
 
@@ -90,6 +90,14 @@ final class MeshJourney extends Journey {
                             .succeeded())
                     .isEqualTo(SECRET.repeat(replicas.size()));
         });
+    }
+
+    /** An operator sends the Internet traffic of pods over the mesh, and the administrator traces a connection. */
+    @Override
+    public void finish() {
+        try (EgressJourney egress = new EgressJourney(customer.sibling("out").register())) {
+            egress.perform();
+        }
     }
 
     /** While the chain has jailed all nodes but one, both replicas move there, and they do not spread out again by themselves. */
