@@ -95,7 +95,8 @@ public final class NetworkService implements AutoCloseable {
     private volatile @Nullable NodeApi currentApi;
     private volatile Object diskUse = Map.of();
 
-    private NetworkService(NetworkConfig config, Path operatorSettings, Parts parts) throws IOException {
+    private NetworkService(NetworkConfig config, Supplier<Config> access, Path operatorSettings, Parts parts)
+            throws IOException {
         this.config = config;
         this.parts = parts;
         Path state = config.stateDirectory();
@@ -131,7 +132,8 @@ public final class NetworkService implements AutoCloseable {
                 state.resolve(ConnectionLog.FOLDER),
                 node.pods(),
                 node.address(),
-                node.zone().control()));
+                node.zone().control(),
+                access));
     }
 
     /**
@@ -147,7 +149,7 @@ public final class NetworkService implements AutoCloseable {
             throws IOException {
         Parts parts = new Parts();
         try {
-            NetworkService service = new NetworkService(config, operatorSettings, parts);
+            NetworkService service = new NetworkService(config, access, operatorSettings, parts);
             service.guardHost();
             service.egress.start(service::podsByAddress, service.events);
             parts.keep(new ApiConnection(config.nodeName(), access, service::subscribe));

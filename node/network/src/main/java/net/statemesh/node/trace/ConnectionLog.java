@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.trace;
 
+import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.DnsNames;
 import net.statemesh.machine.Ipv4Range;
@@ -59,17 +61,19 @@ public final class ConnectionLog implements AutoCloseable {
         this.maxBytes = maxBytes;
     }
 
-    /** Serves queries from {@code control} at the mesh address. Recording begins with the first {@link #assign}. */
-    public static ConnectionLog start(Path folder, Ipv4Range pods, Ipv4Range meshAddress, Ipv4Range control)
+    /**
+     * Serves the administrator's queries from {@code control} at the mesh address. Recording begins with the first
+     * {@link #assign}.
+     *
+     * @param access reads the machine's current credentials; it may throw while there are none
+     */
+    public static ConnectionLog start(
+            Path folder, Ipv4Range pods, Ipv4Range meshAddress, Ipv4Range control, Supplier<Config> access)
             throws IOException {
         ConnectionLog log =
                 new ConnectionLog(folder, new Conntrack(pods, EVENT_QUEUE_BYTES), InstantSource.system(), MAX_BYTES);
-        try {
-            log.parts.keep(TraceEndpoint.serve(new InetSocketAddress(meshAddress.toString(), PORT), control, log));
-        } catch (IOException e) {
-            log.close();
-            throw e;
-        }
+        log.parts.keep(
+                new TraceServer(new InetSocketAddress(meshAddress.toString(), PORT), control, access, log::search));
         log.parts.keep(Daemon.startOnPlatformThread("connection-log", Set.of(), () -> {
             log.update(false);
             return READ_INTERVAL;

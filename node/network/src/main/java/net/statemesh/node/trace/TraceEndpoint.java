@@ -3,7 +3,6 @@ package net.statemesh.node.trace;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,16 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import net.statemesh.daemon.SmallHttpServer;
-import net.statemesh.daemon.SmallHttpServer.Response;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import net.statemesh.machine.BoundedHttpClient;
-import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Json;
+import net.statemesh.machine.Tls;
 
-/** Carries queries from control machines to logs. The mesh authenticates the source address. */
+/** The client of {@link TraceServer}. The mesh authenticates the server's address, so its certificate is not checked. */
 public final class TraceEndpoint {
-    private static final String PATH = "/trace";
-    private static final int MAX_QUERY_BYTES = 1024;
+    static final String PATH = "/trace";
     private static final int MAX_FINDINGS_BYTES = 256 << 10;
     private static final int MAX_CONCURRENT_QUERIES = 64;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -30,22 +28,12 @@ public final class TraceEndpoint {
 
     private TraceEndpoint() {}
 
-    static SmallHttpServer serve(InetSocketAddress address, Ipv4Range control, ConnectionLog log) throws IOException {
-        return SmallHttpServer.at(address).start(Map.of(PATH, exchange -> {
-            String client = exchange.getRemoteAddress().getAddress().getHostAddress();
-            if (Ipv4Range.parse(client).filter(control::contains).isEmpty()) {
-                return Response.empty(HttpURLConnection.HTTP_FORBIDDEN);
-            }
-            TraceQuery query =
-                    Json.tolerant().readValue(exchange.getRequestBody().readNBytes(MAX_QUERY_BYTES), TraceQuery.class);
-            return Response.json(HttpURLConnection.HTTP_OK, Json.text(log.search(query)));
-        }));
-    }
-
     /** Queries the logs of machines, and reports each failure as a gap. */
-    public static Map<String, Findings> ask(Map<String, String> meshAddressByName, TraceQuery query) {
-        try (BoundedHttpClient http = new BoundedHttpClient(
-                client -> client.proxy(HttpClient.Builder.NO_PROXY).connectTimeout(CONNECT_TIMEOUT))) {
+    public static Map<String, Findings> ask(
+            Map<String, String> meshAddressByName, TraceQuery query, KeyManager administrator) {
+        SSLContext tls = Tls.context("TLSv1.3", administrator, Tls.unverifiedTrust(_ -> {}));
+        try (BoundedHttpClient http = new BoundedHttpClient(client ->
+                client.sslContext(tls).proxy(HttpClient.Builder.NO_PROXY).connectTimeout(CONNECT_TIMEOUT))) {
             return meshAddressByName.entrySet().stream()
                     .gather(Gatherers.mapConcurrent(
                             MAX_CONCURRENT_QUERIES,
@@ -56,7 +44,7 @@ public final class TraceEndpoint {
 
     private static Findings ask(BoundedHttpClient http, String meshAddress, TraceQuery query) {
         HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + meshAddress + ":" + ConnectionLog.PORT + PATH))
+                        URI.create("https://" + meshAddress + ":" + ConnectionLog.PORT + PATH))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(query)))
                 .build();
         try {

@@ -54,8 +54,8 @@ final class EgressProcess {
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(TestApi.access(folder, "gateway", TestApi.RELAY_PORT))
                         .build();
-                ConnectionLog log =
-                        ConnectionLog.start(state.resolve("connections"), zone.range(), address, zone.control());
+                ConnectionLog log = ConnectionLog.start(
+                        state.resolve("connections"), zone.range(), address, zone.control(), client::getConfiguration);
                 EgressGateway gateway = new EgressGateway(zone, address, client, log::assign);
                 ServerSocket counts = new ServerSocket(COUNTS_PORT)) {
             Map<String, Long> total = new HashMap<>(gateway.takeForwardedBytes());

@@ -9,6 +9,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +17,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.datapath.traffic.NetworkNamespace;
+import net.statemesh.identity.Identity;
 import net.statemesh.machine.Json;
+import net.statemesh.machine.Tls;
 import net.statemesh.node.host.TrafficLimits;
 import net.statemesh.node.trace.ConnectionLog;
 import net.statemesh.node.trace.TraceQuery;
@@ -88,19 +92,30 @@ class NoisyPodTest extends NodeFixture {
     }
 
     @Test
-    void onlyControlMachinesCanTraceAConnection() throws Exception {
+    void onlyTheAdministratorCanTraceAConnection() throws Exception {
         assertThat(pod("reported").connects(Machines.INTERNET, 587)).isTrue();
         String query = Json.text(
                 new TraceQuery(Machines.HOST_ON_LAN, 0, Machines.INTERNET, 587, System.currentTimeMillis(), 60));
         String request = "POST /trace HTTP/1.0\r\nContent-Length: " + query.length() + "\r\n\r\n" + query;
 
-        assertThat(Sockets.exchange(machines.mesh, Machines.NODE, ConnectionLog.PORT, request))
-                .contains("\"project\":\"default\"");
-        assertThat(Sockets.exchange(machines.node, Machines.NODE, ConnectionLog.PORT, request))
-                .contains(" 403 ");
+        assertThat(trace(machines.mesh, "admin", request)).contains("\"project\":\"default\"");
+        assertThat(trace(machines.mesh, "node", request)).contains(" 403 ");
+        assertThat(trace(machines.node, "admin", request)).contains(" 403 ");
         assertThat(Sockets.connects(machines.mesh, Machines.OTHER_NODE, Machines.NODE, ConnectionLog.PORT))
                 .isFalse();
         assertThat(neighbour.connects(Machines.NODE, ConnectionLog.PORT)).isFalse();
+    }
+
+    private String trace(NetworkNamespace from, String user, String request) {
+        Identity client = Identity.load(folder.resolve(user + ".crt"), folder.resolve(user + ".key"));
+        SSLContext tls = Tls.context("TLSv1.3", Tls.keys(client.key(), client.chain()), Tls.unverifiedTrust(_ -> {}));
+        return from.in(() -> {
+            try (Socket socket = tls.getSocketFactory().createSocket(Machines.NODE, ConnectionLog.PORT)) {
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+                return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            }
+        });
     }
 
     @Test

@@ -101,7 +101,11 @@ final class EgressProgram implements Program {
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = KubeconfigAccess.client(options);
                 ConnectionLog log = ConnectionLog.start(
-                        state.resolve(ConnectionLog.FOLDER), zone.range(), address, zone.control());
+                        state.resolve(ConnectionLog.FOLDER),
+                        zone.range(),
+                        address,
+                        zone.control(),
+                        () -> KubeconfigAccess.of(options));
                 EgressGateway gateway = new EgressGateway(zone, address, client, log::assign);
                 Daemon _ = Meters.inGateway(client, gateway)) {
             life.untilSignalled();

@@ -9,15 +9,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import javax.net.ssl.KeyManager;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.identity.Identity;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.mesh.MeshService;
+import net.statemesh.launcher.pki.ZoneIdentity;
+import net.statemesh.machine.Tls;
 import net.statemesh.mesh.state.MeshFolder;
 import net.statemesh.mesh.status.MeshControl;
 import net.statemesh.mesh.status.MeshStatus;
@@ -89,12 +94,19 @@ public final class AbuseTraceCommand implements Callable<Integer> {
         RootOnly.require(session, command, "only root can search connection logs.");
         MeshFolder control = new MeshFolder(ControlMachine.FOLDER.resolve(MeshService.NAME));
         Map<String, Findings> findings = Files.exists(control.configFile())
-                ? TraceEndpoint.ask(machines(control, query), query)
+                ? TraceEndpoint.ask(machines(control, query), query, administrator())
                 : searchThisNode(query);
         TraceResult result = TraceResult.of(query, findings, !asksAll);
         session.console()
                 .result(output.format().isDocument() ? Documents.render(output.format(), result) : text(result));
         return result.project().isEmpty() ? ErrorKind.PLATFORM.exitCode() : 0;
+    }
+
+    private static KeyManager administrator() {
+        ZoneFolder zone = new ZoneFolder(ControlMachine.FOLDER);
+        String name = ZoneIdentity.ADMIN.name();
+        Identity identity = Identity.load(zone.certificate(name), zone.key(name));
+        return Tls.keys(identity.key(), identity.chain());
     }
 
     private Map<String, String> machines(MeshFolder folder, TraceQuery query) {
