@@ -2,6 +2,7 @@
 package net.statemesh.acceptance.journeys;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,8 +14,13 @@ class NetworkFailoverTest {
         try (Setup setup = NetworkJourney.start("--validators=1")) {
             setup.admin().ok("dev", "node", "kill", "node-2", "--data=" + setup.secondZone());
             ControlMachineLosses losses = new ControlMachineLosses(setup.customer(Capability.FAILOVER));
-            losses.perform();
-            losses.finish();
+            try {
+                losses.perform();
+                losses.finish();
+            } catch (RuntimeException | AssertionError e) {
+                System.out.println(setup.logs(List.of("postgres", "billing", "etcd", "kube-apiserver", "supervisor")));
+                throw e;
+            }
         }
     }
 }
