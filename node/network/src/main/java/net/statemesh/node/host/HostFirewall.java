@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * {@code nft flush ruleset} cannot remove them.
  */
 public final class HostFirewall {
-    public static final NftTable TABLE = new NftTable("ip", "statemesh-network", "arriving");
+    public static final NftTable NFT_TABLE = new NftTable("ip", "statemesh-network", "arriving");
 
     /** Bounds one pod's share of the machine's connection tracking table. */
     private static final int MAX_CONNECTIONS_PER_POD = 8192;
@@ -97,25 +97,25 @@ public final class HostFirewall {
                         node.gateway(),
                         node.pods(),
                         RegionTraffic.MARK,
-                        TABLE,
+                        NFT_TABLE,
                         CHAINS);
     }
 
     /** Replaces the table in one transaction. */
     public void install() {
-        TABLE.replace(rules);
+        NFT_TABLE.replace(rules);
     }
 
     /** Installs the table again if it is gone. */
     public void repair() {
-        if (!TABLE.isIntact()) {
-            LOG.warn("the nftables table {} is missing and will be installed again", TABLE);
+        if (!NFT_TABLE.isIntact()) {
+            LOG.warn("the nftables table {} is missing and will be installed again", NFT_TABLE);
             install();
         }
     }
 
     /** Removes the table if it exists. */
     public static void remove() {
-        TABLE.remove();
+        NFT_TABLE.remove();
     }
 }

@@ -251,7 +251,7 @@ public final class NetworkService implements AutoCloseable {
         HostFirewall firewall = new HostFirewall(config.addresses());
         firewall.install();
         blockHostNetworks();
-        parts.keep(TableWatch.maintain(HostFirewall.TABLE, "host-guard", () -> {
+        parts.keep(TableWatch.maintain(HostFirewall.NFT_TABLE, "host-guard", () -> {
             blockHostNetworks();
             firewall.repair();
             IptablesExceptions.ensure(config.addresses().pods());
