@@ -128,6 +128,50 @@ abstract class OwnerRestrictions {
                 .containsExactly("IfNotPresent", expected);
     }
 
+    @Test
+    void externalImageIsDeniedWhileNothingSetsItsPullPolicy() {
+        String bindings = "/apis/admissionregistration.k8s.io/v1beta1/mutatingadmissionpolicybindings";
+        String name = "statemesh-external-images";
+        zone.administrator.delete(bindings + "/" + name).succeeded();
+        try {
+            await().untilAsserted(() ->
+                    assertDenied(podWith("team/private:1"), "team/private:1 needs imagePullPolicy: Always"));
+            podWith("team/private:latest").succeeded();
+            podWith("localhost/preloaded:1").succeeded();
+            podWith(GuardedZone.SETTINGS.registry() + "/shop/web:1").succeeded();
+        } finally {
+            zone.administrator
+                    .create(bindings, "{metadata: {name: %s}, spec: {policyName: %s}}", name, name)
+                    .succeeded();
+            await().untilAsserted(() -> podWith("team/private:1").succeeded());
+        }
+    }
+
+    /** The namespace gets its label after the pod, which is then like a pod of an earlier release. */
+    @Test
+    void existingPodWithAnotherPullPolicyCanBeUpdated() {
+        String namespace = "/api/v1/namespaces/earlier";
+        String pod = "{metadata: {name: %s}, spec: {containers: [{name: c, image: 'team/private:1'}]}}";
+        String pullPolicy = "/spec/containers/0/imagePullPolicy";
+        zone.administrator
+                .create("/api/v1/namespaces", "{metadata: {name: earlier}}")
+                .succeeded();
+        await().untilAsserted(() ->
+                zone.administrator.create(namespace + "/pods", pod, "old").succeeded());
+        zone.administrator
+                .merge(namespace, "{metadata: {labels: {statemesh.net/project: earlier}}}")
+                .succeeded();
+        await().untilAsserted(() -> assertThat(zone.administrator
+                        .create(namespace + "/pods" + DRY_RUN, pod, "new")
+                        .text(pullPolicy))
+                .isEqualTo("Always"));
+
+        Answer updated = zone.administrator.merge(namespace + "/pods/old", "{metadata: {labels: {a: b}}}");
+
+        assertThat(updated.succeeded().text(pullPolicy)).isEqualTo("IfNotPresent");
+        zone.administrator.delete(namespace + "/pods/old").succeeded();
+    }
+
     private List<String> pullPolicies(String namespace, String spec, String field) {
         return zone.administrator
                 .create(

@@ -33,7 +33,7 @@ public final class AdmissionPolicies {
     /** Returns the policies for a cluster that only the zone uses, and whose nodes all have grants. */
     public static List<HasMetadata> forDedicatedCluster(ZoneSettings zone) {
         return Stream.concat(
-                        AuthorPolicies.recording().stream(),
+                        mutating(zone),
                         withCommon(
                                 MasterPolicies.pods(false),
                                 NodePolicies.creation(),
@@ -47,6 +47,15 @@ public final class AdmissionPolicies {
                                 RetiredNamesPolicy.policy(),
                                 WorkloadPolicies.images(zone.registry())))
                 .toList();
+    }
+
+    /** These come first, so that an upgrade does not require a value before a policy sets it. */
+    private static Stream<HasMetadata> mutating(ZoneSettings zone) {
+        return Stream.of(
+                        ExternalImagePolicy.alwaysPulling(zone.registry()),
+                        AuthorPolicies.recordingAuthors(),
+                        AuthorPolicies.recordingCreators())
+                .flatMap(policy -> policy.build().stream());
     }
 
     /** Appends the policies of every cluster. The last one must stay last, because {@link Enforcement} probes it. */

@@ -4,14 +4,9 @@ package net.statemesh.zone.admission;
 import static net.statemesh.zone.admission.PolicyBuilder.CREATE;
 import static net.statemesh.zone.admission.PolicyBuilder.UPDATE;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBindingBuilder;
-import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBuilder;
 import java.util.List;
-import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
-import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.access.UserNames;
 
 /** Protects the annotations that name the author of a release and the creator of a service account. */
@@ -26,50 +21,27 @@ final class AuthorPolicies {
     private AuthorPolicies() {}
 
     /** Sets the author as the embedded API server does. It needs the MutatingAdmissionPolicy API. */
-    static List<HasMetadata> recording() {
-        String hasCreator = "oldObject == null ? !" + USER + ".startsWith('system:serviceaccount:kube-system:') : "
-                + Cel.annotation("oldObject", Annotations.AUTHOR) + " != ''";
-        return Stream.of(
-                        recording(NAME, ApiGroup.GROUP, "applications", "!" + Cel.IS_MASTER, CREATES_RELEASE),
-                        recording("statemesh-account-authors", "", "serviceaccounts", hasCreator, "oldObject == null"))
-                .flatMap(List::stream)
-                .toList();
+    static MutatingPolicyBuilder recordingAuthors() {
+        return recording(NAME, ApiGroup.GROUP, "applications", "!" + Cel.IS_MASTER, CREATES_RELEASE);
     }
 
-    private static List<HasMetadata> recording(
+    static MutatingPolicyBuilder recordingCreators() {
+        String hasCreator = "oldObject == null ? !" + USER + ".startsWith('system:serviceaccount:kube-system:') : "
+                + Cel.annotation("oldObject", Annotations.AUTHOR) + " != ''";
+        return recording("statemesh-account-authors", "", "serviceaccounts", hasCreator, "oldObject == null");
+    }
+
+    private static MutatingPolicyBuilder recording(
             String name, String group, String resource, String applies, String isAuthor) {
         String patch = """
                 (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}])
                   + [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey('%s'),
                     value: %s || variables.previous == '' ? %s : variables.previous}]""".formatted(Annotations.AUTHOR, isAuthor, USER);
-        return List.of(
-                new MutatingAdmissionPolicyBuilder()
-                        .withMetadata(ObjectMetadata.named(name))
-                        .withNewSpec()
-                        .withFailurePolicy("Fail")
-                        .withReinvocationPolicy("IfNeeded")
-                        .withNewMatchConstraints()
-                        .addNewResourceRule()
-                        .withApiGroups(group)
-                        .withApiVersions("*")
-                        .withResources(resource)
-                        .withOperations(CREATE, UPDATE)
-                        .endResourceRule()
-                        .endMatchConstraints()
-                        .addNewMatchCondition(applies, "applies")
-                        .addNewVariable(Cel.annotation("oldObject", Annotations.AUTHOR), "previous")
-                        .addNewMutation()
-                        .withPatchType("JSONPatch")
-                        .withNewJsonPatch(patch)
-                        .endMutation()
-                        .endSpec()
-                        .build(),
-                new MutatingAdmissionPolicyBindingBuilder()
-                        .withMetadata(ObjectMetadata.named(name))
-                        .withNewSpec()
-                        .withPolicyName(name)
-                        .endSpec()
-                        .build());
+        return new MutatingPolicyBuilder(name)
+                .on(group, resource, CREATE, UPDATE)
+                .when("applies", applies)
+                .let("previous", Cel.annotation("oldObject", Annotations.AUTHOR))
+                .patch(patch);
     }
 
     /**

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.admission;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBindingBuilder;
-import io.fabric8.kubernetes.api.model.admissionregistration.v1beta1.MutatingAdmissionPolicyBuilder;
-import java.util.List;
-import net.statemesh.api.Labels;
-import net.statemesh.api.ObjectMetadata;
 
 /**
  * Sets {@code imagePullPolicy: Always} for images of external registries, so that the registry checks the pod's
@@ -21,44 +15,30 @@ final class ExternalImagePolicy {
 
     private ExternalImagePolicy() {}
 
-    static List<HasMetadata> alwaysPulling(String registry) {
-        String isUnchecked = "c.imagePullPolicy != 'Always' && !c.image.startsWith(%s) && !c.image.startsWith(%s)"
+    static MutatingPolicyBuilder alwaysPulling(String registry) {
+        String isUnchecked = isUnchecked(registry);
+        return new MutatingPolicyBuilder(NAME)
+                .on("", "pods", PolicyBuilder.CREATE)
+                .inProjects()
+                .when("external", "(%s).exists(c, %s)".formatted(Cel.containers("object.spec"), isUnchecked))
+                .patch(patch("containers", isUnchecked) + " + " + patch("initContainers", isUnchecked));
+    }
+
+    /**
+     * Makes a policy deny the pods that {@link #alwaysPulling} has missed. The policy must not match updates, because
+     * the pods of earlier releases cannot change their pull policy.
+     */
+    static PolicyBuilder enforcedBy(PolicyBuilder policy, String registry) {
+        return policy.forbid(
+                "unchecked",
+                "(%s).filter(c, %s).map(c, c.image)".formatted(Cel.containers("object.spec"), isUnchecked(registry)),
+                "the external image ${found} needs imagePullPolicy: Always, which the policy " + NAME
+                        + " has not set; if this lasts, ask the zone's administrator to restore the policy with: statemesh zone upgrade");
+    }
+
+    private static String isUnchecked(String registry) {
+        return "c.imagePullPolicy != 'Always' && !c.image.startsWith(%s) && !c.image.startsWith(%s)"
                 .formatted(Cel.string(registry + "/"), Cel.string(PRELOADED));
-        return List.of(
-                new MutatingAdmissionPolicyBuilder()
-                        .withMetadata(ObjectMetadata.named(NAME))
-                        .withNewSpec()
-                        .withFailurePolicy("Fail")
-                        .withReinvocationPolicy("IfNeeded")
-                        .withNewMatchConstraints()
-                        .addNewResourceRule()
-                        .withApiGroups("")
-                        .withApiVersions("v1")
-                        .withResources("pods")
-                        .withOperations(PolicyBuilder.CREATE)
-                        .endResourceRule()
-                        .withNewNamespaceSelector()
-                        .addNewMatchExpression()
-                        .withKey(Labels.PROJECT)
-                        .withOperator("Exists")
-                        .endMatchExpression()
-                        .endNamespaceSelector()
-                        .endMatchConstraints()
-                        .addNewMatchCondition(
-                                "(%s).exists(c, %s)".formatted(Cel.containers("object.spec"), isUnchecked), "external")
-                        .addNewMutation()
-                        .withPatchType("JSONPatch")
-                        .withNewJsonPatch(
-                                patch("containers", isUnchecked) + " + " + patch("initContainers", isUnchecked))
-                        .endMutation()
-                        .endSpec()
-                        .build(),
-                new MutatingAdmissionPolicyBindingBuilder()
-                        .withMetadata(ObjectMetadata.named(NAME))
-                        .withNewSpec()
-                        .withPolicyName(NAME)
-                        .endSpec()
-                        .build());
     }
 
     private static String patch(String field, String condition) {

@@ -2,12 +2,12 @@
 package net.statemesh.zone.admission;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicySpecBuilder;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 
@@ -20,7 +20,6 @@ final class PolicyBuilder {
     static final String DELETE = "DELETE";
 
     private final String name;
-    private final List<HasMetadata> mutations = new ArrayList<>();
     private final ValidatingAdmissionPolicySpecBuilder spec =
             new ValidatingAdmissionPolicySpecBuilder().withFailurePolicy("Fail");
 
@@ -56,15 +55,17 @@ final class PolicyBuilder {
     }
 
     private PolicyBuilder inNamespacesWith(String label) {
-        spec.editOrNewMatchConstraints()
-                .withNewNamespaceSelector()
+        spec.editOrNewMatchConstraints().withNamespaceSelector(having(label)).endMatchConstraints();
+        return this;
+    }
+
+    static LabelSelector having(String label) {
+        return new LabelSelectorBuilder()
                 .addNewMatchExpression()
                 .withKey(label)
                 .withOperator("Exists")
                 .endMatchExpression()
-                .endNamespaceSelector()
-                .endMatchConstraints();
-        return this;
+                .build();
     }
 
     PolicyBuilder when(String condition, String expression) {
@@ -95,18 +96,8 @@ final class PolicyBuilder {
                         message.replace("${found}", "${variables." + variable + ".join(', ')}"));
     }
 
-    /** Adds mutating policies and their bindings, which are installed before this policy. */
-    PolicyBuilder after(List<HasMetadata> mutating) {
-        mutations.addAll(mutating);
-        return this;
-    }
-
     List<HasMetadata> build() {
-        return Stream.concat(mutations.stream(), validating()).toList();
-    }
-
-    private Stream<HasMetadata> validating() {
-        return Stream.of(
+        return List.of(
                 new ValidatingAdmissionPolicyBuilder()
                         .withMetadata(ObjectMetadata.named(name))
                         .withSpec(spec.build())

@@ -108,7 +108,6 @@ final class WorkloadPolicies {
      */
     static PolicyBuilder images(String registry) {
         PolicyBuilder policy = new PolicyBuilder("statemesh-images")
-                .after(ExternalImagePolicy.alwaysPulling(registry))
                 .on("", List.of("pods"), CREATE)
                 .inProjects()
                 .let("images", "(" + Cel.containers("object.spec") + ").map(c, c.image)")
@@ -135,6 +134,6 @@ final class WorkloadPolicies {
                     "the image ${variables.shared[" + i
                             + "].join('/')} belongs to another project; its owner can share it by binding the role statemesh-image-puller");
         }
-        return policy;
+        return ExternalImagePolicy.enforcedBy(policy, registry);
     }
 }
