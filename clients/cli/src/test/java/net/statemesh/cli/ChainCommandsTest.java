@@ -34,6 +34,16 @@ class ChainCommandsTest {
     }
 
     @Test
+    void machineWithoutAZoneIsAskedForAnRpcUrl() {
+        CommandRun run = CommandRun.of(home, Map.of(), List.of(), "chain", "status");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err())
+                .contains("No chain node is chosen", "--rpc URL", "ETH_RPC_URL")
+                .doesNotContain("statemesh up");
+    }
+
+    @Test
     void statusShowsRefusedEventsAndANodeWithoutAnAddress() throws Exception {
         String refusing = status("\"node\":\"ab12\",\"disagreement\":\"event 7 is signed by somebody else\"");
         assertThat(refusing)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
@@ -70,6 +71,17 @@ public final class ChainOption {
         String variable = session.environment().variables().getOrDefault(VARIABLE, "");
         if (!variable.isEmpty()) {
             return variable;
+        }
+        if (session.context().data().isEmpty()
+                && !session.context().isLoggedIn()
+                && !TowerOptions.isOperatorMachine(session)) {
+            throw new StateMeshException(
+                    CliErrors.NO_ZONE,
+                    "No chain node is chosen.",
+                    List.of("no --rpc, no " + VARIABLE + ", and no current zone"),
+                    List.of(
+                            "add --rpc URL, or set " + VARIABLE,
+                            "to use the chain of a zone: statemesh login, or --data DIR"));
         }
         if (session.context().isLoggedIn() || TowerOptions.isOperatorMachine(session) || lacksChainFile(session)) {
             TowerOptions.Place place = TowerOptions.usual(session);

@@ -156,6 +156,10 @@ public final class CreateProject implements Callable<Integer> {
                                 owner)
                         .forEach(warning -> session.console().progress("  ! " + warning));
             }
+            if (isolation != null) {
+                IsolationWarning.of(api, isolation(isolation))
+                        .ifPresent(warning -> session.console().progress("  ! " + warning));
+            }
             return finish(written);
         }
     }

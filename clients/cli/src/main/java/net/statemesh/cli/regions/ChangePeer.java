@@ -81,7 +81,8 @@ final class ChangePeer implements Callable<Integer> {
         requireValidRelay(remote.isEmpty());
         String namespace = remote.isPresent() ? project.name(session) : SystemNames.NAMESPACE;
         try (ApiClient api = zone.apply(session).api()) {
-            String home = ZoneMembership.read(api).zone();
+            ZoneMembership membership = ZoneMembership.read(api);
+            String home = membership.zone();
             String other = remote.map(ZoneProject::zone).orElse(peer);
             if (allow && other.equals(home)) {
                 throw RegionErrors.error(
@@ -103,6 +104,8 @@ final class ChangePeer implements Callable<Integer> {
                             + relaying()
                             + (changed ? "" : ", so nothing has changed"));
             if (allow) {
+                PeerWarning.of(zone.apply(session), membership.region(), other)
+                        .ifPresent(warning -> session.console().progress("  ! " + warning));
                 session.console()
                         .progress(
                                 "  If it has not yet, the peer runs: statemesh peers allow " + self + " --zone " + other

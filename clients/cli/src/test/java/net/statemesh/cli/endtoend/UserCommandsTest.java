@@ -168,6 +168,19 @@ class UserCommandsTest extends EndToEndFixture {
     }
 
     @Test
+    void isolationThatNoNodeOffersIsNamed() {
+        assertThat(run("projects", "create", "boxed", "--isolation", "auto").err())
+                .contains("created")
+                .doesNotContain("No node");
+        assertThat(run("projects", "create", "boxed", "--isolation", "sandbox").err())
+                .contains("updated", "No node supports gVisor");
+
+        assertThat(run("deploy", "web", "--image", "web:1", "--project", "boxed")
+                        .err())
+                .contains("SM-ROLLOUT-004", "no available node supports the isolation", "without gVisor");
+    }
+
+    @Test
     void administratorIsWarnedOfAccessThatANameCarries() {
         add("fay", "notes");
         assertThat(run("projects", "create", "notes", "--owner", "fay").err()).doesNotContain("!");

@@ -17,6 +17,7 @@ import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 
@@ -144,14 +145,14 @@ public final class Rollout {
         if (code.equals(Projects.SUSPENDED)) {
             return new StateMeshException(
                     code,
-                    "'" + name + "' cannot start: " + sentence(failed.reason()) + ".",
+                    "'" + name + "' cannot start: " + sentence(failed.reason(), failed.message()) + ".",
                     List.of("the change is saved, and takes effect once the zone's administrator resumes the project"),
                     List.of("statemesh projects list"));
         }
         if (code.equals(BillingErrors.PAUSED) || code.equals(BillingErrors.BEYOND_LIMIT)) {
             return new StateMeshException(
                     code,
-                    "'" + name + "' cannot start yet: " + sentence(failed.reason()) + ".",
+                    "'" + name + "' cannot start yet: " + sentence(failed.reason(), failed.message()) + ".",
                     List.of(failed.message(), "the change is saved, and takes effect once the project can pay for it"),
                     List.of("statemesh bill"));
         }
@@ -177,7 +178,10 @@ public final class Rollout {
             next.addFirst("a longer --timeout, if it is still starting");
         }
         return new StateMeshException(
-                code, "'" + name + "' failed to start: " + sentence(failed.reason()) + ".", evidence, next);
+                code,
+                "'" + name + "' failed to start: " + sentence(failed.reason(), failed.message()) + ".",
+                evidence,
+                next);
     }
 
     private static StateMeshException rolledBack(String name, ReleaseFailure failure, ApplicationStatus status) {
@@ -188,7 +192,7 @@ public final class Rollout {
         evidence.addAll(quoted(Objects.requireNonNullElse(failure.replica(), name), failure.logLines()));
         return new StateMeshException(
                 RolloutErrors.forReason(failure.reason()),
-                "'" + name + "' was rolled back: " + sentence(failure.reason()) + ".",
+                "'" + name + "' was rolled back: " + sentence(failure.reason(), failure.message()) + ".",
                 evidence,
                 List.of(
                         "statemesh apps releases " + name,
@@ -220,12 +224,15 @@ public final class Rollout {
         };
     }
 
-    private static String sentence(String reason) {
+    private static String sentence(String reason, String message) {
         return switch (reason) {
             case Reason.IMAGE_PULL_FAILED -> "its image cannot be pulled";
             case Reason.CRASH_LOOPING -> "its container keeps exiting";
             case Reason.PORT_NOT_LISTENING -> "it is running, but not listening on its declared port";
-            case Reason.UNSCHEDULABLE -> "no node has enough capacity for it";
+            case Reason.UNSCHEDULABLE ->
+                Stream.of(RuntimeFeature.values()).map(RuntimeFeature::absence).anyMatch(message::contains)
+                        ? "no available node supports the isolation that it requires"
+                        : "no node has enough capacity for it";
             case Reason.QUOTA_EXCEEDED -> "the project's quota does not allow it";
             case Reason.BEYOND_SPEND_LIMIT -> "the project's spend limit does not cover it";
             case Reason.OUT_OF_FUNDS, Reason.SPEND_LIMIT_REACHED -> "billing has paused its project";

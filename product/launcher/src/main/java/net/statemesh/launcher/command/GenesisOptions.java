@@ -5,8 +5,10 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClientErrors;
@@ -70,6 +72,12 @@ final class GenesisOptions {
                         address("--validator", parts.get(1)),
                         amount("--validator", parts.get(2))))
                 .toList();
+        Set<Address> signers = new HashSet<>();
+        for (int i = 0; i < founders.size(); i++) {
+            if (!signers.add(founders.get(i).signer())) {
+                throw invalid("--validator", validators.get(i), "a SIGNER that no other validator has");
+            }
+        }
         Map<Address, Word> balances = new HashMap<>();
         for (String account : accounts) {
             List<String> parts = split("--account", account, ACCOUNT);

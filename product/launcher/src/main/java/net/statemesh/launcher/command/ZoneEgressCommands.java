@@ -8,6 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -183,6 +186,24 @@ public final class ZoneEgressCommands {
                     "fixed outbound addresses");
             label(client, project, fixed);
             session.console().done("project " + project + " has the outbound address " + fixed);
+            warningFor(fixed).ifPresent(warning -> session.console().progress("  ! " + warning));
+        }
+
+        /** Gateways announce their addresses only to nodes, so only those of this machine are known. */
+        static Optional<String> warningFor(String fixed) {
+            return isLocal(fixed)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "This machine does not have the address " + fixed
+                                    + ". Unless another control or edge machine has it, the project has no Internet access. To check, run there: statemesh host logs egress");
+        }
+
+        private static boolean isLocal(String fixed) {
+            try {
+                return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(fixed)) != null;
+            } catch (SocketException _) {
+                return false;
+            }
         }
     }
 

@@ -60,6 +60,7 @@ class ChainGenesisCommandTest {
             delimiter = '|',
             value = {
                 "--account @1:5 --validator @3:1000 | OWNER:SIGNER:STAKE",
+                "--account @1:5 --validator @3:@2:1000 | a SIGNER that no other validator has",
                 "--account 0x12:5 | 40 hexadecimal digits",
                 "--account @1:5 --account @1:6 | each address once",
                 "--account @1:0 | no account could pay"
