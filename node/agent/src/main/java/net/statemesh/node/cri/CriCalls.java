@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.cri;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.UnknownFieldSet;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.AbstractStub;
+import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +35,20 @@ final class CriCalls {
         } catch (StatusRuntimeException e) {
             throw failure(what, deadline, e);
         }
+    }
+
+    /** Calls a method without a stub, whose request was built by field number. */
+    static void callByNumber(
+            Channel channel, String service, String method, UnknownFieldSet request, Duration deadline) {
+        MethodDescriptor.Marshaller<Empty> marshaller = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        ClientCalls.blockingUnaryCall(
+                channel,
+                MethodDescriptor.newBuilder(marshaller, marshaller)
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName(MethodDescriptor.generateFullMethodName(service, method))
+                        .build(),
+                CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS),
+                Empty.newBuilder().setUnknownFields(request).build());
     }
 
     static boolean isNotFound(StateMeshException failure) {

@@ -3,6 +3,8 @@ package net.statemesh.node.cri;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -59,6 +61,18 @@ public final class CriChannel implements AutoCloseable {
     /** Skips the current reconnection backoff. */
     public void connectNow() {
         channel.resetConnectBackoff();
+    }
+
+    /** Makes the next call connect again, instead of failing until the backoff has passed. */
+    public void forgetFailure() {
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            channel.enterIdle();
+        }
+    }
+
+    /** Returns whether the gRPC call that this thread serves was cancelled, which fails all calls that it makes. */
+    public static boolean isCallerGone() {
+        return Context.current().isCancelled();
     }
 
     @Override

@@ -2,18 +2,12 @@
 package net.statemesh.node.cri;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.ProtoUtils;
-import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a signal to a container through containerd's task service, because CRI can only send the signal that the image
@@ -61,14 +55,6 @@ final class TaskSignals {
     }
 
     private void call(String method, UnknownFieldSet request, Duration deadline) {
-        MethodDescriptor.Marshaller<Empty> marshaller = ProtoUtils.marshaller(Empty.getDefaultInstance());
-        ClientCalls.blockingUnaryCall(
-                channel,
-                MethodDescriptor.newBuilder(marshaller, marshaller)
-                        .setType(MethodDescriptor.MethodType.UNARY)
-                        .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, method))
-                        .build(),
-                CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS),
-                Empty.newBuilder().setUnknownFields(request).build());
+        CriCalls.callByNumber(channel, SERVICE, method, request, deadline);
     }
 }

@@ -1,14 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.node.kvm;
 
-import io.grpc.Server;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.node.cri.CriChannel;
+import net.statemesh.node.cri.UnixServer;
 import net.statemesh.node.kvm.wire.RegisterRequest;
 import net.statemesh.node.kvm.wire.RegistrationGrpc;
 
@@ -44,17 +38,7 @@ public final class KvmPlugin {
     /** Returns when the kubelet restarts, which it signals by deleting the plugins' sockets. */
     private static void serve(Path folder, String hostDevice) throws IOException, InterruptedException {
         Path socket = folder.resolve(SOCKET);
-        Files.deleteIfExists(socket);
-        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-        Server server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
-                .channelType(EpollServerDomainSocketChannel.class)
-                .bossEventLoopGroup(loop)
-                .workerEventLoopGroup(loop)
-                .directExecutor()
-                .addService(new KvmDevices(hostDevice))
-                .build();
-        try {
-            server.start();
+        try (UnixServer _ = UnixServer.start(socket, new KvmDevices(hostDevice))) {
             try (CriChannel kubelet = CriChannel.open(folder.resolve("kubelet.sock"))) {
                 var _ = RegistrationGrpc.newBlockingStub(kubelet.channel())
                         .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
@@ -67,9 +51,6 @@ public final class KvmPlugin {
             while (Files.exists(socket)) {
                 Thread.sleep(CHECK_INTERVAL);
             }
-        } finally {
-            server.shutdownNow();
-            loop.shutdownGracefully(0, CALL_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
         }
     }
 }

@@ -39,7 +39,7 @@ final class ContainerdProgram implements Program {
     private static final Path INOTIFY = Path.of("/proc/sys/fs/inotify");
 
     /** Makes containerd 2.1 and later pull as the earlier releases do, which ignore this table. */
-    private static final String LOCAL_PULL = """
+    static final String LOCAL_PULL = """
 
             [plugins."io.containerd.cri.v1.images"]
               use_local_image_pull = true

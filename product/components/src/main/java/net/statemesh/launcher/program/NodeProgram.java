@@ -121,7 +121,7 @@ final class NodeProgram implements Program {
                 Daemon _ = storage.map(data -> keepStorageFolder(data, needsStorage))
                         .orElse(null);
                 Parts member = new Parts()) {
-            // Both hold a socket inside their loop, which must be free before the next start.
+            // These hold a socket inside their loop, which must be free before the next start.
             member.keep(
                     Daemon.start(
                                     "health-member",
@@ -133,6 +133,10 @@ final class NodeProgram implements Program {
                                             fence,
                                             needsStorage,
                                             wakeup))::closeAndWait);
+            member.keep(ImageService.start(
+                    NodePaths.MACHINE,
+                    state.zone().registry(),
+                    () -> ScratchContainerd.start(NodePaths.MACHINE, RuntimeCondition.searchPath()))::closeAndWait);
             if (options.text("--kvm") != null) {
                 member.keep(KvmPlugin.start(KvmPlugin.FOLDER, options.required("--kvm"))::closeAndWait);
             }

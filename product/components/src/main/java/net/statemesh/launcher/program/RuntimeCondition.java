@@ -49,7 +49,7 @@ final class RuntimeCondition {
         });
     }
 
-    private static String searchPath() throws IOException {
+    static String searchPath() throws IOException {
         return RuntimeExecutables.usedBy(Host.services().installed())
                 .orElse(RuntimeExecutables.OF_DISTRIBUTION)
                 .searchPath();

@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,7 +111,7 @@ class ImagePullsTest implements IsolatedScenario {
                     .succeeded();
             await().until(restored);
             shell("nft flush ruleset");
-            await().atMost(Duration.ofSeconds(8)).until(restored); // The periodic check comes later.
+            await().until(restored);
         }
         assertThat(routesTo(LAN)).isEmpty();
         enroll(paths, "192.168.7.3");
@@ -162,7 +161,7 @@ class ImagePullsTest implements IsolatedScenario {
         }
     }
 
-    private static NodeFolder.State enroll(NodePaths paths, String controlMachine) {
+    static NodeFolder.State enroll(NodePaths paths, String controlMachine) {
         NodeFolder.State state = new NodeFolder.State(
                 1,
                 new ZoneProfile(

@@ -61,6 +61,14 @@ public final class PullFirewall {
             exec "$@"
             """.replace("TABLE", TABLE.toString());
 
+    /** It also drops the raised priority of the node service. */
+    private static final String JOIN = """
+            group=$(sed -n 's/.* level 1 "\\(.*\\)" goto pulls$/\\1/p' "$0")
+            echo $$ > "/sys/fs/cgroup/${group:?}/cgroup.procs"
+            [ "$(nice)" -ge 0 ] || renice 0 -p $$ > /dev/null
+            exec "$@"
+            """;
+
     private final NodeFolder folder;
     private final EgressRules egress;
     private final List<Integer> registryPorts;
@@ -84,6 +92,12 @@ public final class PullFirewall {
     /** Makes containerd load the rules before it starts, or else exit. */
     public Service guard(Service containerd) {
         return containerd.wrappedIn("sh", script().toString(), rules().toString(), BINDING.toString());
+    }
+
+    /** Returns a command that runs in containerd's cgroup, to which the rules apply, or else fails. */
+    public static List<String> confine(List<String> command) {
+        return Stream.concat(Stream.of("sh", "-ec", JOIN, BINDING.toString()), command.stream())
+                .toList();
     }
 
     public void writeFiles(ZoneProfile zone) throws IOException {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.ZoneProfile;
+import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.machine.DiskReserve;
 
 /**
@@ -55,6 +56,7 @@ record KubeletConfiguration(
                 .put("enableSystemLogHandler", false)
                 .put("enableProfilingHandler", false)
                 .put("containerRuntimeEndpoint", "unix://" + KubeletFiles.SOCKET)
+                .put("imageServiceEndpoint", "unix://" + ContainerdPaths.IMAGES_SOCKET)
                 .put("cgroupDriver", systemd ? "systemd" : "cgroupfs")
                 .put("cgroupRoot", cgroupRoot)
                 .put("failSwapOn", false)
@@ -62,8 +64,7 @@ record KubeletConfiguration(
                 .put("maxPods", Allocatable.MAX_PODS)
                 .put("podPidsLimit", MAX_PIDS_PER_POD)
                 .put("seccompDefault", true)
-                .put("serializeImagePulls", false)
-                .put("maxParallelImagePulls", 4)
+                .put("serializeImagePulls", false) // The image service limits them for each project.
                 .put("makeIPTablesUtilChains", false)
                 .put("nodeStatusMaxImages", 0)
                 .put("volumePluginDir", Places.KUBELET.resolve("volume-plugins").toString())

@@ -15,6 +15,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.Version;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.join.protocol.Allocatable;
+import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.containerd.PullFirewall;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.folder.NodePaths;
@@ -36,6 +37,10 @@ final class NodeSetup {
                                     .contains(each.name())),
                     MeshService.packages().stream())
             .toList();
+
+    /** The kubelet exits if its image service is absent, and the node service takes longer to start. */
+    private static final String AWAIT_SOCKET =
+            "for _ in $(seq 240); do [ -S \"$0\" ] && break; sleep 0.25; done; exec \"$@\"";
 
     private final NodeFolder folder = new NodeFolder(Places.NODE);
     private final NodeServices services;
@@ -128,6 +133,7 @@ final class NodeSetup {
                 "--node-ip=" + state.grant().address()));
         command.addAll(credentials.install());
         return Service.of(NodeServices.KUBELET, "kubelet", command)
+                .wrappedIn("sh", "-c", AWAIT_SOCKET, ContainerdPaths.IMAGES_SOCKET.toString())
                 .reading(config, credentials.config())
                 .withEnvironment("STATEMESH_GRANT", state.grant().id());
     }

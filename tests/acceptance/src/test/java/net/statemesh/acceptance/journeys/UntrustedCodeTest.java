@@ -56,6 +56,11 @@ class UntrustedCodeTest {
     }
 
     @Test
+    void digestsDoNotGiveAccessToCachedLayers() throws Throwable {
+        perform("cached", ImageCacheJourney::new);
+    }
+
+    @Test
     void replicaLeavesEachNodeThatNoLongerAcceptsIt() throws Throwable {
         perform("limits", OperatorLimitsJourney::new);
     }
