@@ -2,6 +2,7 @@
 package net.statemesh.contracts;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -33,29 +34,36 @@ public final class ElectionOdds {
             return candidates.stream().map(_ -> 1.0).toList();
         }
         SplittableRandom random = new SplittableRandom(0);
+        int[] wins = new int[count];
+        for (int draw = 0; draw < DRAWS; draw++) {
+            draw(candidates, tallestHeight, places, random).stream().forEach(index -> wins[index]++);
+        }
+        return IntStream.of(wins).mapToObj(won -> (double) won / DRAWS).toList();
+    }
+
+    /** Returns the indexes of the winners of one draw. */
+    public static BitSet draw(List<Candidate> candidates, long tallestHeight, int places, SplittableRandom random) {
         long baseWeight = tallestHeight / BASE_WEIGHT_QUOTIENT;
         long incumbents = candidates.stream().filter(Candidate::isIncumbent).count();
         long maxNewcomers = Math.max(places - incumbents, Math.max(1, places / CHURN_QUOTIENT));
-        int[] wins = new int[count];
-        long[] order = new long[count];
-        for (int draw = 0; draw < DRAWS; draw++) {
-            for (int i = 0; i < count; i++) {
-                // Positive floats sort like their bits, so the best ticket comes first.
-                float inverseTicket = (float) (random.nextExponential()
-                        / (double) Math.max(1, candidates.get(i).height() + baseWeight));
-                order[i] = ((long) Float.floatToIntBits(inverseTicket) << Integer.SIZE) | i;
-            }
-            Arrays.sort(order);
-            int newcomers = 0;
-            int elected = 0;
-            for (int rank = 0; elected < places; rank++) {
-                int index = (int) order[rank];
-                if (candidates.get(index).isIncumbent() || newcomers++ < maxNewcomers) {
-                    wins[index]++;
-                    elected++;
-                }
+        long[] order = new long[candidates.size()];
+        for (int i = 0; i < order.length; i++) {
+            // Positive floats sort like their bits, so the best ticket comes first.
+            float inverseTicket = (float) (random.nextExponential()
+                    / (double) Math.max(1, candidates.get(i).height() + baseWeight));
+            order[i] = ((long) Float.floatToIntBits(inverseTicket) << Integer.SIZE) | i;
+        }
+        Arrays.sort(order);
+        BitSet winners = new BitSet(order.length);
+        int newcomers = 0;
+        int elected = 0;
+        for (int rank = 0; rank < order.length && elected < places; rank++) {
+            int index = (int) order[rank];
+            if (candidates.get(index).isIncumbent() || newcomers++ < maxNewcomers) {
+                winners.set(index);
+                elected++;
             }
         }
-        return IntStream.of(wins).mapToObj(won -> (double) won / DRAWS).toList();
+        return winners;
     }
 }

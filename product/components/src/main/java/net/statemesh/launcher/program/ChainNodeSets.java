@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.program;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import net.statemesh.api.Labels;
@@ -39,18 +42,19 @@ final class ChainNodeSets implements NodeSetSource {
     /** This is shorter than the time between two excuses, so that they cannot follow each other. */
     private static final Duration MAX_EXCUSE = Duration.ofDays(3);
 
+    private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
     private String urls = "";
     private @Nullable TowerRegistry registry;
 
     @Override
     public Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys) {
-        return read(zone, nodeKeys, Map.of());
+        return read(zone, nodeKeys, Map.of(), NodeSet.NONE);
     }
 
     /** Synchronized: the question of one term as leader may still wait for its answer in the next. */
     @Override
     public synchronized Optional<NodeSet> read(
-            ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses) {
+            ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses, NodeSet previous) {
         if (registry == null || !urls.equals(zone.chain())) {
             urls = zone.chain();
             registry = new TowerRegistry(zone.chainUrls());
@@ -66,18 +70,20 @@ final class ChainNodeSets implements NodeSetSource {
                         .map(Address::ofHex)
                         .distinct()
                         .toList());
-        Predicate<Tower> isExcused = tower -> Optional.ofNullable(pauses.get(tower.node()))
-                        .filter(since ->
-                                isExcused(tower, election, Duration.between(since, chain.time()), chain.epochLength()))
-                        .isPresent()
-                && MissingAdmission.of(chain, tower).isEmpty();
+        ExcusedDraw draw =
+                new ExcusedDraw(election, previous, () -> chain.towers().towersIn(zone.name()), random);
+        Function<Tower, Optional<Standing>> excuse = tower -> Optional.ofNullable(pauses.get(tower.node()))
+                .flatMap(since -> isExcused(tower, election, Duration.between(since, chain.time()), chain.epochLength())
+                        ? Optional.of(draw.duringSentence(tower))
+                        : draw.afterSentence(tower))
+                .filter(_ -> MissingAdmission.of(chain, tower).isEmpty());
         return Optional.of(new NodeSet(
-                election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election, isExcused)));
+                election.election().epoch(), chain.time(), seats(zone.name(), nodeKeys, towers, election, excuse)));
     }
 
     /**
-     * A tower keeps its seat without proofs for the length of the longest pause. If it then submits proofs, it keeps
-     * the seat for as long as the sentence for that pause takes.
+     * A tower stays a candidate without proofs for the length of the longest pause. If it then submits proofs, it stays
+     * one for as long as the sentence for that pause takes.
      */
     static boolean isExcused(Tower tower, ZoneElection election, Duration sincePause, Duration epoch) {
         Duration longest = OperatorSettings.MAX_PAUSE.plus(
@@ -99,7 +105,7 @@ final class ChainNodeSets implements NodeSetSource {
             Map<String, String> nodeKeys,
             List<Tower> towers,
             ZoneElection election,
-            Predicate<Tower> isExcused) {
+            Function<Tower, Optional<Standing>> excuse) {
         Map<String, Seat> seats = new HashMap<>();
         nodeKeys.forEach((node, key) -> seats.put(
                 node,
@@ -111,11 +117,7 @@ final class ChainNodeSets implements NodeSetSource {
                                 : "it has no key in the label " + Labels.NODE_KEY)));
         for (Tower tower : towers) {
             if (tower.zone().equals(zone) && tower.nodeKey().toString().equalsIgnoreCase(nodeKeys.get(tower.node()))) {
-                Standing standing = isExcused.test(tower)
-                        ? new Standing(
-                                Standing.State.ELECTED,
-                                "the zone excuses the proofs that it missed in a maintenance pause")
-                        : election.standing(tower);
+                Standing standing = excuse.apply(tower).orElseGet(() -> election.standing(tower));
                 seats.put(
                         tower.node(),
                         new Seat(state(standing), tower.judgement().height(), standing.why()));

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import net.statemesh.api.node.NodeSet;
 import net.statemesh.api.node.Seat;
 import net.statemesh.client.ZoneElection;
 import net.statemesh.contracts.Election;
@@ -56,7 +59,7 @@ class ChainNodeSetsTest {
                 "");
 
         Map<String, Seat> seats =
-                ChainNodeSets.seats("eu-1", keys, List.of(honest, abroad, squatter), ELECTION, _ -> false);
+                ChainNodeSets.seats("eu-1", keys, List.of(honest, abroad, squatter), ELECTION, _ -> Optional.empty());
 
         assertThat(seats.remove("honest"))
                 .isEqualTo(new Seat(Seat.State.ELECTED, 30, "height 30, 12 of 12 proofs in epoch 3"));
@@ -96,7 +99,11 @@ class ChainNodeSetsTest {
                 Map.of("a", key.toString()),
                 List.of(tower),
                 ELECTION,
-                each -> ChainNodeSets.isExcused(each, ELECTION, sincePause, Duration.ofHours(4)));
+                each -> Optional.of(each)
+                        .filter(_ -> ChainNodeSets.isExcused(each, ELECTION, sincePause, Duration.ofHours(4)))
+                        .map(
+                                new ExcusedDraw(ELECTION, NodeSet.NONE, List::of, new SplittableRandom(1))
+                                        ::duringSentence));
 
         assertThat(seats.get("a").state()).isEqualTo(state);
     }

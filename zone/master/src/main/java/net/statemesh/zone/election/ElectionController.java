@@ -99,7 +99,7 @@ public final class ElectionController implements AutoCloseable {
                         .ifPresent(since -> pauses.put(node.getMetadata().getName(), since));
             }
         }
-        source.read(zone, keys, pauses).ifPresent(this::consider);
+        source.read(zone, keys, pauses, seats.current()).ifPresent(this::consider);
         return PAUSE.plus(PAUSE_PER_NODE.multipliedBy(keys.size()));
     }
 

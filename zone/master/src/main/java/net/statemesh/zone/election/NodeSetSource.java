@@ -18,8 +18,9 @@ public interface NodeSetSource {
      */
     Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys);
 
-    /** Also keeps the seats of nodes that have missed proofs in an excused pause, given by its start. */
-    default Optional<NodeSet> read(ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses) {
+    /** Also excuses the proofs that nodes have missed in a pause, given by its start. {@code previous} is the stored node set. */
+    default Optional<NodeSet> read(
+            ZoneSettings zone, Map<String, String> nodeKeys, Map<String, Instant> pauses, NodeSet previous) {
         return read(zone, nodeKeys);
     }
 }
