@@ -4,6 +4,8 @@ package net.statemesh.api;
 /** The fixed names of a zone's objects. */
 public final class SystemNames {
     public static final String NAMESPACE = "statemesh-system";
+
+    public static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
     /** ConfigMap with the {@link ZoneSettings}. */
     public static final String ZONE_CONFIG_MAP = "zone";
 

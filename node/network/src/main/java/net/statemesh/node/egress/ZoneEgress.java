@@ -23,6 +23,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.EgressSettings;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.daemon.Daemon;
+import net.statemesh.daemon.StatusPages.Page;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.machine.Parts;
 import net.statemesh.node.NodeErrors;
@@ -39,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * keeps doing so after this is closed.
  */
 public final class ZoneEgress implements AutoCloseable {
+    /** This page of the network service succeeds while a gateway responds. */
+    public static final String STATUS_PATH = "/egress";
+
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final long WARNING_INTERVAL_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(ZoneEgress.class);
@@ -101,6 +105,11 @@ public final class ZoneEgress implements AutoCloseable {
     /** Returns the DNS servers for external names, unless pods may use those of the machine. */
     public Optional<List<String>> resolvers() {
         return allPods ? Optional.of(gateways.resolvers(nowMillis())) : Optional.empty();
+    }
+
+    public Page status() {
+        boolean responds = !gateways.live(Optional.empty(), nowMillis()).isEmpty();
+        return Page.verdict(responds, responds ? "ok" : "no gateway responds");
     }
 
     private Duration receive(DatagramSocket socket) throws IOException {

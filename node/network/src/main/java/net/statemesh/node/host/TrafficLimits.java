@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.machine.Ipv4Range;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class TrafficLimits {
     private @Nullable MonthlyTraffic traffic;
     private @Nullable MonthlyTraffic saved;
     private @Nullable String installed;
+    private @Nullable OperatorSettings known;
 
     public TrafficLimits(Path stateDirectory, Ipv4Range pods) {
         this.stateDirectory = stateDirectory;
@@ -44,6 +46,17 @@ public final class TrafficLimits {
         } catch (IOException e) {
             LOG.warn("this month's traffic is counted from zero: {}", e.getMessage());
         }
+    }
+
+    /** Enforces the last valid settings. If they were lost before this service started, pods are cut off. */
+    public void follow(Path settingsFile, Instant now) throws IOException {
+        known = SettingsFile.lastValid(settingsFile).orElse(known);
+        if (known == null) {
+            install(rules(true, OptionalLong.empty()));
+            throw new IOException("pods are cut off, because " + settingsFile
+                    + " and its backup cannot be read; run: statemesh node set");
+        }
+        enforce(known, now);
     }
 
     /** Counts the traffic since the last call, and applies the limits. */

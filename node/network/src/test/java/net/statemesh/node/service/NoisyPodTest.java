@@ -2,6 +2,7 @@
 package net.statemesh.node.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.datapath.traffic.NetworkNamespace;
 import net.statemesh.identity.Identity;
 import net.statemesh.machine.Json;
@@ -158,6 +161,34 @@ class NoisyPodTest extends NodeFixture {
         enforce(state, limit, now.plus(Duration.ofDays(1)));
         assertThat(marker).doesNotExist();
         assertThat(neighbour.connects(Machines.INTERNET, Machines.PORT)).isTrue();
+    }
+
+    @Test
+    void damagedOrLostSettingsLiftNoLimitAfterAReboot(@TempDir Path state) throws IOException {
+        Path file = Files.writeString(state.resolve(OperatorSettings.FILE), "{");
+        Path backup = Files.writeString(SettingsFile.backupOf(file), "{\"operator\": {\"bandwidth\": \"8M\"}}");
+        TrafficLimits running = new TrafficLimits(state, ServiceProcess.NODE.pods());
+        assertThat(hasRules(running, file)).isTrue();
+
+        Files.createFile(state.resolve(SettingsFile.KUBELET_CONFIG));
+        Files.delete(file);
+        Files.delete(backup);
+        assertThat(hasRules(running, file)).isTrue();
+        assertThat(neighbour.connects(Machines.INTERNET, Machines.PORT)).isTrue();
+
+        TrafficLimits restarted = new TrafficLimits(state, ServiceProcess.NODE.pods());
+        assertThatThrownBy(() -> hasRules(restarted, file)).hasStackTraceContaining("pods are cut off");
+        assertThat(neighbour.connects(Machines.INTERNET, Machines.PORT)).isFalse();
+
+        Files.writeString(file, "{}");
+        assertThat(hasRules(restarted, file)).isFalse();
+    }
+
+    private boolean hasRules(TrafficLimits limits, Path settings) {
+        return machines.node.in(() -> {
+            limits.follow(settings, Instant.EPOCH);
+            return TrafficLimits.TABLE.isIntact();
+        });
     }
 
     @AfterEach

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.folder.NodePaths;
@@ -75,7 +76,15 @@ public final class DiskLimit {
 
     /** Returns the last measurement with the current limit, or empty without a limit. */
     public static Optional<Usage> usage(NodePaths paths) throws IOException {
-        OptionalLong limit = OperatorSettings.read(paths.node().settings()).diskBytes();
+        return usage(
+                paths,
+                SettingsFile.readForCommand(paths.node().settings())
+                        .map(SettingsFile::settings)
+                        .orElse(OperatorSettings.NONE));
+    }
+
+    static Optional<Usage> usage(NodePaths paths, OperatorSettings settings) throws IOException {
+        OptionalLong limit = settings.diskBytes();
         if (limit.isEmpty()) {
             return Optional.empty();
         }
@@ -89,7 +98,7 @@ public final class DiskLimit {
     /** Returns the space that the limit leaves for volume replicas, which is none if the settings are damaged. */
     static long volumeCapacityBytes(NodePaths paths) {
         try {
-            return usage(paths)
+            return usage(paths, OperatorSettings.read(paths.node().settings()))
                     .map(usage -> Math.max(0, usage.limitBytes() - usage.otherBytes()))
                     .orElse(Long.MAX_VALUE);
         } catch (IOException _) {
@@ -98,8 +107,9 @@ public final class DiskLimit {
     }
 
     Duration measureIfDue() throws IOException {
-        long limitBytes =
-                OperatorSettings.read(paths.node().settings()).diskBytes().orElse(0);
+        long limitBytes = SettingsFile.lastValid(paths.node().settings())
+                .map(settings -> settings.diskBytes().orElse(0))
+                .orElse(measuredLimitBytes);
         long startNanos = System.nanoTime();
         boolean isDue = limitBytes != measuredLimitBytes || startNanos - dueNanos >= 0;
         measuredLimitBytes = limitBytes;

@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
@@ -195,7 +196,7 @@ public final class MachineObserver implements AutoCloseable {
 
     /** A machine without a kubelet stores nothing for customers. */
     static LongUnaryOperator reserveOf(NodeFolder node) throws IOException {
-        Path kubelet = node.path().resolve("kubelet.json");
+        Path kubelet = node.path().resolve(SettingsFile.KUBELET_CONFIG);
         if (Files.notExists(kubelet)) {
             return _ -> DiskReserve.MIN_BYTES;
         }

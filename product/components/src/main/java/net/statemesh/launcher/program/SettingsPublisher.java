@@ -5,21 +5,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.launcher.folder.NodePaths;
-import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.Json;
 
 /** Keeps the {@link OperatorSettings} on a node's Lease and in their backup equal to its file. The kubelet preserves the annotation. */
 public final class SettingsPublisher {
-    private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+    private static final String LEASES =
+            "/apis/coordination.k8s.io/v1/namespaces/" + SystemNames.NODE_LEASE_NAMESPACE + "/leases";
     private static final String NODES = "/api/v1/nodes";
     private static final int KUBELET_LEASE_SECONDS = 40;
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -29,7 +29,7 @@ public final class SettingsPublisher {
 
     private final NodePaths paths;
     private final String node;
-    private String published = "";
+    private Optional<String> published = Optional.of("");
     private int turns;
     private boolean isNodeMarked;
 
@@ -39,41 +39,54 @@ public final class SettingsPublisher {
     }
 
     Duration take() throws IOException {
+        Optional<SettingsFile> stored;
         try {
-            backUp();
-        } finally {
-            // A full disk must still be published.
-            if (++turns >= TURNS_PER_CHECK || !wanted().equals(published)) {
-                publish();
+            stored = SettingsFile.read(paths.node().settings());
+            if (stored.isPresent()) {
+                // An earlier release or an editor writes no backup.
+                stored.get().backUp();
             }
+        } catch (IOException e) {
+            // A full disk or a loss must still be published.
+            publishIfDue(SettingsFile.lastValid(paths.node().settings()));
+            throw e;
         }
+        publishIfDue(Optional.of(stored.map(SettingsFile::settings).orElse(OperatorSettings.NONE)));
         return INTERVAL;
     }
 
-    /** Covers a file that an earlier release has stored, or that the operator has edited. */
-    private void backUp() throws IOException {
-        Path file = paths.node().settings();
-        Path backup = OperatorSettings.backupOf(file);
-        if (Files.exists(file)) {
-            byte[] content = Files.readAllBytes(file);
-            boolean isCurrent = Files.exists(backup) && Arrays.equals(content, Files.readAllBytes(backup));
-            if (!isCurrent && OperatorSettings.decode(content).isPresent()) {
-                AtomicFile.write(backup, content, AtomicFile.OWNER_ONLY);
-            }
+    private void publishIfDue(Optional<OperatorSettings> settings) throws IOException {
+        Optional<String> wanted = settings.isPresent() ? Optional.of(wanted(settings.get())) : Optional.empty();
+        if (++turns >= TURNS_PER_CHECK || !wanted.equals(published)) {
+            publish(wanted);
         }
     }
 
     /** Creates the Lease if necessary, so that a new node has its settings before it is ready. */
     public void publish() throws IOException {
-        String wanted = wanted();
+        publish(Optional.of(wanted(OperatorSettings.read(paths.node().settings()))));
+    }
+
+    /** If the settings are lost, the Lease keeps its refusals and its pause. */
+    private void publish(Optional<String> known) throws IOException {
         try (ApiClient api = new ApiClient(Kubeconfig.read(paths.node().kubeconfig()))) {
             Optional<JsonNode> lease = api.find(LEASES + "/" + node);
+            String wanted = known.orElseGet(() -> OperatorSettings.ofPublished(
+                            lease.map(SettingsPublisher::textOf).orElse(""))
+                    .lost()
+                    .published());
             if (lease.isPresent() || !wanted.equals(OperatorSettings.NONE.published())) {
                 write(api, lease, wanted);
             }
         }
-        published = wanted;
+        published = known;
         turns = 0;
+    }
+
+    private static String textOf(JsonNode lease) {
+        return lease.at("/metadata/annotations")
+                .path(OperatorSettings.ANNOTATION)
+                .asText();
     }
 
     /** Marks the Node after each change of the Lease, because both may have been replaced. */
@@ -85,10 +98,7 @@ public final class SettingsPublisher {
             change.withObject("/metadata").put("name", node);
             change.putObject("spec").put("holderIdentity", node).put("leaseDurationSeconds", KUBELET_LEASE_SECONDS);
             api.create(LEASES, change);
-        } else if (!wanted.equals(lease.get()
-                .at("/metadata/annotations")
-                .path(OperatorSettings.ANNOTATION)
-                .asText())) {
+        } else if (!wanted.equals(textOf(lease.get()))) {
             isNodeMarked = false;
             api.mergePatch(LEASES + "/" + node, change);
         }
@@ -104,14 +114,15 @@ public final class SettingsPublisher {
         return patch;
     }
 
-    private String wanted() throws IOException {
+    private String wanted(OperatorSettings settings) throws IOException {
         boolean isExhausted = Files.exists(paths.network().resolve(OperatorSettings.TRAFFIC_EXHAUSTED));
-        return OperatorSettings.read(paths.node().settings())
-                .with(Map.of(
+        return settings.with(Map.of(
                         OperatorSettings.TRAFFIC_EXHAUSTED,
                         isExhausted ? "true" : "",
                         OperatorSettings.DISK_STATE,
-                        DiskLimit.usage(paths).map(DiskLimit.Usage::state).orElse("")))
+                        DiskLimit.usage(paths, settings)
+                                .map(DiskLimit.Usage::state)
+                                .orElse("")))
                 .published();
     }
 }

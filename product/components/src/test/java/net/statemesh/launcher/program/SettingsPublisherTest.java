@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.join.client.NodeFolder;
 import net.statemesh.launcher.folder.NodePaths;
@@ -73,8 +74,19 @@ class SettingsPublisherTest {
             }
             assertThat(OperatorSettings.of(node.get(), lease.get()).refused()).containsExactly("spam");
 
-            Files.writeString(folder.settings(), "{}");
             Files.delete(paths.network().resolve(OperatorSettings.TRAFFIC_EXHAUSTED));
+            publisher.take();
+            Files.createFile(folder.path().resolve(SettingsFile.KUBELET_CONFIG));
+            Files.delete(SettingsFile.backupOf(folder.settings()));
+            assertThatThrownBy(publisher::take).hasMessageContaining("and its backup are missing");
+            OperatorSettings lost = OperatorSettings.of(lease.get());
+            assertThat(lost.refused()).containsExactly("spam");
+            assertThat(lost.closure()).hasValue("without valid operator settings");
+            assertThat(lost.isConfirmed() && lost.isOverLimit())
+                    .as("replicas move")
+                    .isTrue();
+
+            Files.writeString(folder.settings(), "{}");
             publisher.take();
             assertThat(OperatorSettings.of(node.get(), lease.get())).isEqualTo(OperatorSettings.NONE);
         }

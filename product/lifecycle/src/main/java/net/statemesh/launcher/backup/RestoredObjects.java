@@ -27,8 +27,6 @@ final class RestoredObjects {
     /** More than any zone writes between a backup and its restore. */
     private static final long SKIPPED_REVISIONS = 1_000_000_000;
 
-    private static final String NODE_LEASES = "kube-node-lease";
-
     private RestoredObjects() {}
 
     /** The ids of the volumes whose keys are in a store. */
@@ -75,8 +73,11 @@ final class RestoredObjects {
 
     /** Operators may have changed their settings since the backup, so their nodes get no new pods until they publish again. */
     static void expireOperatorSettings(KubernetesClient administrator) {
-        for (Lease lease :
-                administrator.leases().inNamespace(NODE_LEASES).list().getItems()) {
+        for (Lease lease : administrator
+                .leases()
+                .inNamespace(SystemNames.NODE_LEASE_NAMESPACE)
+                .list()
+                .getItems()) {
             if (!OperatorSettings.textOf(lease).isEmpty()) {
                 ObjectNode change = Json.object();
                 change.withObject("/metadata/annotations")

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Quantities;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.RuntimeVersions;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.ZoneElection;
@@ -82,6 +83,7 @@ public final class EnrolledJoin {
             Placement.EnrolledNode node = new NodeSetup(services, state, steps)
                     .start(settings, executables.kubelet(), executables.runtime(), machine);
             AppliedRelease.record(NodeSetup.version(executables.kubelet()));
+            SettingsWarnings.report(new OperatorSettings(settings.operator()), state, steps);
             return Optional.of(registerTower(zone, node, operatorKey));
         }
     }

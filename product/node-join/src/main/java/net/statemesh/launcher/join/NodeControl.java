@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.join;
 
+import io.fabric8.kubernetes.api.model.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodePause;
 import net.statemesh.api.node.OperatorSettings;
@@ -53,6 +56,7 @@ public final class NodeControl {
             }
         }
         publish(state.grant().name(), steps);
+        SettingsWarnings.report(new OperatorSettings(changes.operator()), state, steps);
     }
 
     /** Returns when no replica runs on the node and no volume depends on it. */
@@ -60,22 +64,7 @@ public final class NodeControl {
         Instant end = Instant.now().plus(length).truncatedTo(ChronoUnit.SECONDS);
         String name = state.grant().name();
         try (ClusterAccess access = requestPause(end.toString())) {
-            steps.await(
-                    "pause",
-                    () -> {
-                        if (Instant.now().isAfter(end)) {
-                            throw new StateMeshException(
-                                    JoinErrors.NOT_IN_TIME,
-                                    "the pause ended before the node was drained.",
-                                    "leave the machine running, and pause with a longer --for");
-                        }
-                        return access.node(name)
-                                .filter(NodePause::isPaused)
-                                .map(NodeObject::whyNotDrained)
-                                .orElse(Optional.of("the zone's master has not begun the pause"));
-                    },
-                    "leave the machine running until other nodes have capacity",
-                    "to cancel: statemesh node resume");
+            awaitDrain(() -> access.node(name), end, steps);
             boolean isExcused = access.node(name)
                     .flatMap(NodePause::excusedSince)
                     .filter(since ->
@@ -88,10 +77,29 @@ public final class NodeControl {
             } else if (isExcused) {
                 steps.done(
                         "tower",
-                        "the pause is excused: if the chain jails the tower, it keeps its bond, height and rewards, and the node gets work during the sentence");
+                        "the pause is excused: if the chain jails the tower, it keeps its bond, height and rewards, and the zone gives the node its usual odds of being elected");
             }
             steps.done("pause", name + " can be switched off until " + end);
         }
+    }
+
+    static void awaitDrain(Supplier<Optional<Node>> node, Instant end, Steps steps) throws InterruptedException {
+        steps.await(
+                "pause",
+                () -> {
+                    if (Instant.now().isAfter(end)) {
+                        throw new StateMeshException(
+                                JoinErrors.NOT_IN_TIME,
+                                "the pause ended before the node was drained.",
+                                "leave the machine running, and pause with a longer --for");
+                    }
+                    return node.get()
+                            .filter(NodePause::isPaused)
+                            .map(NodeObject::whyNotDrained)
+                            .orElse(Optional.of("the zone's master has not begun the pause"));
+                },
+                "the pause stays in force until " + end + ", but the node is not drained, so do not switch it off",
+                List.of("to keep waiting, run the same command again", "to end the pause: statemesh node resume"));
     }
 
     public void resume() throws IOException, InterruptedException {

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.join.EnrollmentErrors;
 
 /**
@@ -44,8 +46,12 @@ public record NodeSettings(
     }
 
     NodeSettings over(Path file) throws IOException {
-        Path source = Files.exists(file) ? file : OperatorSettings.backupOf(file);
-        Required before = NodeRecords.read(source, Required.class).orElse(new Required(cgroupRoot, binaries, network));
+        // A pause, an upgrade or a repeated join must not replace lost limits with none.
+        boolean setsLimits = operator.keySet().stream().anyMatch(key -> !key.equals(OperatorSettings.PAUSED_UNTIL));
+        Optional<SettingsFile> stored =
+                setsLimits && SettingsFile.isLost(file) ? Optional.empty() : SettingsFile.readForCommand(file);
+        Required before = NodeRecords.read(stored.map(SettingsFile::path).orElse(file), Required.class)
+                .orElse(new Required(cgroupRoot, binaries, network));
         Map<String, String> options = new TreeMap<>(before.network);
         options.putAll(network);
         options.values().removeIf(String::isEmpty);
@@ -53,7 +59,10 @@ public record NodeSettings(
                 cgroupRoot.isEmpty() ? before.cgroupRoot : cgroupRoot,
                 binaries.isEmpty() && Files.isDirectory(Path.of(before.binaries)) ? before.binaries : binaries,
                 options,
-                OperatorSettings.read(file).with(operator).values());
+                stored.map(SettingsFile::settings)
+                        .orElse(OperatorSettings.NONE)
+                        .with(operator)
+                        .values());
     }
 
     void store() {
@@ -62,6 +71,6 @@ public record NodeSettings(
 
     void store(Path file) {
         NodeRecords.write(file, this);
-        NodeRecords.write(OperatorSettings.backupOf(file), this);
+        NodeRecords.write(SettingsFile.backupOf(file), this);
     }
 }

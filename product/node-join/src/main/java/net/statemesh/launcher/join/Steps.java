@@ -43,13 +43,26 @@ public final class Steps {
 
     /** Waits until there is no obstacle. After the timeout, it fails with {@code advice}. */
     void await(String step, Supplier<Optional<String>> obstacle, String... advice) throws InterruptedException {
+        await(step, obstacle, "run the same command again to resume", List.of(advice));
+    }
+
+    /** {@code outcome} describes what a timeout leaves behind. */
+    void await(String step, Supplier<Optional<String>> obstacle, String outcome, List<String> advice)
+            throws InterruptedException {
         reporter.await(step, patience, obstacle::get).ifPresent(found -> {
             throw new StateMeshException(
                     JoinErrors.NOT_IN_TIME,
                     step + ", after " + Ages.of(patience) + ": " + found + ".",
-                    List.of("run the same command again to resume"),
-                    List.of(advice));
+                    List.of(outcome),
+                    advice);
         });
+    }
+
+    void warnIfLasting(String step, Duration limit, String activity, Supplier<Optional<String>> warning)
+            throws InterruptedException {
+        reporter.await(step, atMost(limit), () -> warning.get().map(_ -> activity))
+                .flatMap(_ -> warning.get())
+                .ifPresent(text -> warn(step, text));
     }
 
     interface Step {

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,5 +39,19 @@ class NodeSettingsTest {
         assertThat(OperatorSettings.read(file).diskBytes()).hasValue(9L << 30);
         assertThat(new NodeSettings("", "", Map.of(), Map.of("disk", "")).over(file))
                 .isEqualTo(new NodeSettings("/pods", "", Map.of("--allow-smtp", "true"), Map.of("egress", "zone")));
+    }
+
+    @Test
+    void onlyNewLimitsReplaceLostOnes(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("settings.json");
+        Files.createFile(folder.resolve("kubelet.json"));
+
+        assertThatThrownBy(() -> new NodeSettings("", "", Map.of()).over(file))
+                .hasMessageContaining("and its backup are missing");
+        assertThatThrownBy(() -> new NodeSettings("", "", Map.of(), Map.of("paused-until", "")).over(file))
+                .hasMessageContaining("and its backup are missing");
+
+        new NodeSettings("", "", Map.of(), Map.of("disk", "9Gi")).over(file).store(file);
+        assertThat(OperatorSettings.read(file).values()).isEqualTo(Map.of("disk", "9Gi"));
     }
 }

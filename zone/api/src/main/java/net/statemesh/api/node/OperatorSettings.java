@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +66,7 @@ public final class OperatorSettings {
 
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final String UNCONFIRMED = "unconfirmed";
+    private static final String LOST = "lost";
     private static final int MAX_REFUSED = 50;
     private static final int MAX_PUBLISHED_CHARS = 32_768;
     private static final Pattern AMOUNT = Pattern.compile("\\d{1,16}(\\.\\d{1,3})?([KMGTP]i|[kMGTP])?");
@@ -104,34 +103,9 @@ public final class OperatorSettings {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /**
-     * Reads a node's {@link #FILE}, or its {@linkplain #backupOf backup} if it is missing. A node with neither has never had limits. A
-     * damaged file is an error.
-     */
+    /** Reads a node's {@link #FILE} as {@link SettingsFile#read} does. */
     public static OperatorSettings read(Path file) throws IOException {
-        for (Path source : List.of(file, backupOf(file))) {
-            try {
-                return decode(Files.readAllBytes(source))
-                        .orElseThrow(
-                                () -> new IOException(
-                                        source
-                                                + " is damaged; correct or delete it, and check the settings with: statemesh node set"));
-            } catch (NoSuchFileException _) {
-                // The next source applies.
-            }
-        }
-        return NONE;
-    }
-
-    /** Decodes the content of a {@link #FILE}, or returns empty if it is damaged. */
-    public static Optional<OperatorSettings> decode(byte[] content) {
-        JsonNode stored = Json.treeOrMissing(content);
-        return stored.isObject() && !stored.has("operator") ? Optional.of(NONE) : parse(stored.path("operator"));
-    }
-
-    /** Returns the path of the last valid content of a {@link #FILE}. It is hidden, so that a wildcard does not match both. */
-    public static Path backupOf(Path file) {
-        return file.resolveSibling(".settings-backup.json");
+        return SettingsFile.read(file).map(SettingsFile::settings).orElse(NONE);
     }
 
     /** Like {@link #of(Lease)}, but a node whose published settings are lost gets no new pods. */
@@ -142,7 +116,10 @@ public final class OperatorSettings {
 
     /** Reads what a node has published. If that is invalid, the node gets no new pods. */
     public static OperatorSettings of(@Nullable Lease lease) {
-        String text = textOf(lease);
+        return ofPublished(textOf(lease));
+    }
+
+    public static OperatorSettings ofPublished(String text) {
         return text.isEmpty()
                 ? NONE
                 : Optional.of(text)
@@ -176,6 +153,11 @@ public final class OperatorSettings {
     /** Returns settings that keep new pods off the node until it publishes again. */
     public OperatorSettings unconfirmed() {
         return with(Map.of(UNCONFIRMED, "true"));
+    }
+
+    /** Returns the settings of a node that no longer knows its limits. It gets no new pods, and its replicas move away. */
+    public OperatorSettings lost() {
+        return with(Map.of(LOST, "true", UNCONFIRMED, ""));
     }
 
     public boolean isConfirmed() {
@@ -225,7 +207,7 @@ public final class OperatorSettings {
 
     /** Returns whether all replicas should move away. */
     public boolean isOverLimit() {
-        return isTrafficExhausted() || DISK_EXCEEDED.equals(values.get(DISK_STATE));
+        return values.containsKey(LOST) || isTrafficExhausted() || DISK_EXCEEDED.equals(values.get(DISK_STATE));
     }
 
     public boolean isTrafficExhausted() {
@@ -249,7 +231,7 @@ public final class OperatorSettings {
 
     /** Returns why the node accepts no new pods at all. The text completes "the node is". */
     public Optional<String> closure() {
-        if (!isConfirmed()) {
+        if (!isConfirmed() || values.containsKey(LOST)) {
             return Optional.of("without valid operator settings");
         }
         return isTrafficExhausted() || values.containsKey(DISK_STATE)

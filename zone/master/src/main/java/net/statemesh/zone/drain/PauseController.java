@@ -12,6 +12,7 @@ import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
 import net.statemesh.api.node.NodePause;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
@@ -48,11 +49,18 @@ public final class PauseController implements AutoCloseable {
             return;
         }
         Instant now = clock.instant();
-        Optional<Duration> left = cache.operatorSettings(name).pauseLeft(now);
-        next(node, left.isPresent(), seats.apply(node), now).ifPresent(mark -> mark.bringUpToDate(client, node, now));
+        OperatorSettings settings = cache.operatorSettings(name);
+        Optional<Duration> left = settings.pauseLeft(now);
+        next(node, wantsPause(node, settings, now), seats.apply(node), now)
+                .ifPresent(mark -> mark.bringUpToDate(client, node, now));
         left.or(() -> untilNextExcuse(node, now))
                 .filter(Duration::isPositive)
                 .ifPresent(delay -> queue.addAfter(name, delay));
+    }
+
+    /** A machine that is off cannot replace a deleted Lease, so its pause lasts until it publishes again. */
+    static boolean wantsPause(Node node, OperatorSettings settings, Instant now) {
+        return settings.pauseLeft(now).isPresent() || (!settings.isConfirmed() && NodePause.isPaused(node));
     }
 
     /** Only an elected node is excused, so that a pause cannot lift an earlier sentence. */

@@ -33,7 +33,7 @@ import net.statemesh.zone.leader.ZoneLease;
  */
 public final class ZoneManifests {
     /** Kubernetes' namespace for node Leases. */
-    public static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
+    public static final String NODE_LEASE_NAMESPACE = SystemNames.NODE_LEASE_NAMESPACE;
 
     /** Value of {@link Annotations#ENGINE} on the embedded API server. */
     public static final String OWN_ENGINE = "own";

@@ -67,4 +67,16 @@ class PauseControllerTest {
         assertThat(new OperatorSettings(Map.of("paused-until", end)).pauseLeft(day(0)))
                 .isEmpty();
     }
+
+    @Test
+    void deletedLeaseNeitherBeginsNorEndsAPause() {
+        OperatorSettings deleted = OperatorSettings.NONE.unconfirmed();
+        assertThat(PauseController.wantsPause(settle(false, Seat.State.ELECTED, 0), deleted, day(0)))
+                .isFalse();
+
+        Node paused = settle(true, Seat.State.ELECTED, 0);
+        assertThat(PauseController.wantsPause(paused, deleted, day(0))).isTrue();
+        assertThat(PauseController.wantsPause(paused, OperatorSettings.NONE, day(0)))
+                .isFalse();
+    }
 }
