@@ -34,13 +34,7 @@ class ExcusedDrawTest {
     private final SplittableRandom random = new SplittableRandom(70);
 
     @ParameterizedTest
-    @CsvSource({
-        "10, 12, 1000",
-        "10, 20, 1000",
-        "10, 20, 200",
-        "10, 20, 3000",
-        "1, 3, 1000"
-    })
+    @CsvSource({"10, 12, 1000", "10, 20, 1000", "10, 20, 200", "10, 20, 3000", "1, 3, 1000"})
     void pauseNeitherCostsNorGainsEpochsInTheNodeSet(int places, int candidates, long height) {
         double paused = 0;
         double running = 0;
