@@ -26,6 +26,17 @@ final class FilesJourney extends Journey implements Journey.WithFinish {
 
     @Override
     void perform() {
+        InternetBucket bucket = createFileSystem();
+        deployPage("web", "web", "--replicas=2", "--shared=media:/data");
+        assertThat(Replicas.readyOn(owner(), "web")).hasSize(2).doesNotHaveDuplicates();
+
+        checksum = exec(owner(), "web", WRITE).succeeded();
+
+        assertThat(bucket.listing()).contains("<Key>" + customer.name() + "/").doesNotContain("secret-name");
+    }
+
+    /** Creates the file system {@code media}, and returns its bucket. */
+    InternetBucket createFileSystem() {
         InternetBucket bucket = setup.outsideBucket();
         InternetBucket.withKeys(owner().shell())
                 .with("STATEMESH_FILES_PASSPHRASE", "a passphrase for a test")
@@ -38,12 +49,7 @@ final class FilesJourney extends Journey implements Journey.WithFinish {
                         bucket.url("/" + customer.name()),
                         Shell.LONG_TIMEOUT)
                 .succeeded();
-        deployPage("web", "web", "--replicas=2", "--shared=media:/data");
-        assertThat(Replicas.readyOn(owner(), "web")).hasSize(2).doesNotHaveDuplicates();
-
-        checksum = exec(owner(), "web", WRITE).succeeded();
-
-        assertThat(bucket.listing()).contains("<Key>" + customer.name() + "/").doesNotContain("secret-name");
+        return bucket;
     }
 
     /** This step comes last, because the upgrade test performs the journey with a release that lacks the refusal. */

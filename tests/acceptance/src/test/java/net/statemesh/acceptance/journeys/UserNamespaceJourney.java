@@ -3,9 +3,23 @@ package net.statemesh.acceptance.journeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A new project runs on any runtime. With containerd 2, its root user is unprivileged. No node has gVisor. */
+import java.nio.file.Path;
+import net.statemesh.acceptance.Shell;
+
+/** A new project runs on any runtime. With containerd 2, the root user of its builds and replicas is unprivileged. No node has gVisor. */
 final class UserNamespaceJourney extends Journey {
     private static final String FEATURES = "{.items[*].status.runtimeHandlers[*].features.userNamespaces}";
+    private static final String DOCKERFILE = """
+            FROM scratch
+            COPY busybox /bin/
+            RUN ["/bin/busybox", "sh", "-c", "busybox --install -s /bin && mkdir /www && cat /proc/self/uid_map >/www/ids && chown 7:8 /www/ids"]
+            CMD ["/bin/sh", "-c", "trap exit TERM; httpd -f -p 8080 -h /www & wait"]
+            """;
+    private static final String WRITE_AND_LIST_OWNERS = """
+            for folder in /data /shared; do
+              echo x >$folder/own && cp -p /www/ids $folder/other && stat -c %u:%g $folder/other && stat -c %u $folder/own
+            done
+            """;
 
     UserNamespaceJourney(Customer customer) {
         super(customer);
@@ -13,7 +27,18 @@ final class UserNamespaceJourney extends Journey {
 
     @Override
     void perform() {
-        deployPage("web", "web", "--volume=data:/data:320Mi");
+        new FilesJourney(customer).createFileSystem();
+        Path source = write("web/Dockerfile", DOCKERFILE).getParent();
+        owner().run("cp", "/bin/busybox", source.toString()).succeeded();
+        owner().ok(
+                        "deploy",
+                        "web",
+                        "--path=" + source,
+                        "--builder=zone",
+                        "--port=8080",
+                        "--volume=data:/data:320Mi",
+                        "--shared=media:/shared",
+                        Shell.LONG_TIMEOUT);
         assertThat(read("projects.statemesh.net/" + customer.name(), "{.spec.isolation}"))
                 .isEqualTo("Auto");
         assertThat(read("nodes", "{.items[*].status.conditions[*].type}")).contains("FileSystemIdmap");
@@ -26,10 +51,15 @@ final class UserNamespaceJourney extends Journey {
 
     @Override
     void verify() {
-        assertThat(exec(owner(), "web", "echo x >/data/file && cat /proc/self/uid_map")
+        String mapping = isSupported() ? " *0 +[1-9]\\d+ +65536" : " *0 +0 +4294967295";
+        assertThat(exec(owner(), "web", "cat /www/ids /proc/self/uid_map")
                         .succeeded()
-                        .strip())
-                .matches(isSupported() ? "0 +[1-9]\\d+ +65536" : "0 +0 +4294967295");
+                        .lines())
+                .as("the user IDs of the build and of the replica")
+                .hasSize(2)
+                .allMatch(line -> line.matches(mapping));
+        assertThat(exec(owner(), "web", WRITE_AND_LIST_OWNERS).succeeded().lines())
+                .containsExactly("7:8", "0", "7:8", "0");
     }
 
     private void require(String isolation, String condition) {
