@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
  * pods do not start.
  */
 public final class NetworkService implements AutoCloseable {
-    /** Serves {@code /readyz}, {@code /metrics}, {@code /traffic} and {@code /disk} at the node's mesh address. */
+    /** Serves {@code /readyz}, {@code /metrics}, {@code /egress}, {@code /traffic} and {@code /disk} at the node's mesh address. */
     public static final int STATUS_PORT = 10_275;
 
     /** The kubelet may learn of a pod before this service does. It retries a sandbox that fails. */
@@ -207,12 +207,12 @@ public final class NetworkService implements AutoCloseable {
         }));
     }
 
-    /** Follows the operator's limits on traffic. While the file is damaged, the last rules stay in force. */
+    /** Follows the operator's limits on traffic. */
     public void limitTraffic(Path operatorSettings) {
         TrafficLimits limits =
                 new TrafficLimits(config.stateDirectory(), config.addresses().pods());
         parts.keep(TableWatch.maintain(TrafficLimits.TABLE, "traffic-limits", () -> {
-            limits.enforce(OperatorSettings.read(operatorSettings), Instant.now());
+            limits.follow(operatorSettings, Instant.now());
             return HOST_CHECK_INTERVAL;
         }));
     }
@@ -328,6 +328,8 @@ public final class NetworkService implements AutoCloseable {
                         metrics::page,
                         "/readyz",
                         this::readiness,
+                        ZoneEgress.STATUS_PATH,
+                        egress::status,
                         "/traffic",
                         () -> json(datapath.traffic()),
                         "/disk",

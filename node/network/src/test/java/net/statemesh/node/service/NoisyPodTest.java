@@ -184,6 +184,11 @@ class NoisyPodTest extends NodeFixture {
         assertThat(hasRules(restarted, file)).isFalse();
     }
 
+    @Test
+    void statusPageReportsThatNoGatewayResponds() {
+        assertThat(page("/egress")).isEqualTo("no gateway responds");
+    }
+
     private boolean hasRules(TrafficLimits limits, Path settings) {
         return machines.node.in(() -> {
             limits.follow(settings, Instant.EPOCH);

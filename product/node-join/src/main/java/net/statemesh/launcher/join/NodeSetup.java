@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.SettingsFile;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.cluster.upstream.Version;
 import net.statemesh.join.client.NodeFolder;
@@ -110,7 +111,7 @@ final class NodeSetup {
 
     /** A new grant changes the environment, which restarts the kubelet. */
     private Service kubelet(Path executable, NodeSettings settings, Allocatable machine) throws IOException {
-        Path config = folder.path().resolve("kubelet.json");
+        Path config = folder.path().resolve(SettingsFile.KUBELET_CONFIG);
         long diskBytes = Files.createDirectories(Places.KUBELET).toFile().getTotalSpace();
         PrivateFile.write(
                 config,
