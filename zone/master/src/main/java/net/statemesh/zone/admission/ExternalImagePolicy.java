@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.admission;
 
-
 /**
  * Sets {@code imagePullPolicy: Always} for images of external registries, so that the registry checks the pod's
  * credentials even if the node has cached the image. Unlike the admission plugin {@code AlwaysPullImages}, it exempts
