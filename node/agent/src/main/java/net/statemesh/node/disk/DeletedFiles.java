@@ -3,7 +3,6 @@ package net.statemesh.node.disk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,18 +10,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.node.pod.PodProcesses;
 
 /** Measures deleted files that processes keep open or mapped. No folder lists them, but they take up disk space. */
 final class DeletedFiles {
     /** A pod with more descriptors and mappings is measured by a random sample of its processes. */
     private static final int MAX_FILES_PER_POD = 200_000;
-
-    /** The cgroup driver of systemd writes underscores for hyphens. */
-    private static final Pattern POD_CGROUP = Pattern.compile("pod([0-9a-f_-]{36})");
 
     private DeletedFiles() {}
 
@@ -34,7 +29,7 @@ final class DeletedFiles {
                 .collect(Collectors.toSet());
         List<Path> processes = new ArrayList<>(list(proc));
         Collections.shuffle(processes);
-        Map<String, List<Path>> byPod = processes.stream().collect(Collectors.groupingBy(DeletedFiles::podOf));
+        Map<String, List<Path>> byPod = processes.stream().collect(Collectors.groupingBy(PodProcesses::podOf));
         return pods.stream()
                 .collect(Collectors.toMap(pod -> pod, pod -> bytes(byPod.getOrDefault(pod, List.of()), devices)));
     }
@@ -49,16 +44,6 @@ final class DeletedFiles {
                 .collect(Collectors.toMap(
                         inode -> List.of(inode.device(), inode.number()), Inode::allocatedBytes, Math::max));
         return files.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    private static String podOf(Path process) {
-        try {
-            Matcher cgroup =
-                    POD_CGROUP.matcher(Files.readString(process.resolve("cgroup"), StandardCharsets.ISO_8859_1));
-            return cgroup.find() ? cgroup.group(1).replace('_', '-') : "";
-        } catch (IOException _) {
-            return ""; // The entry is no process, or the process has ended.
-        }
     }
 
     private static List<Path> list(Path folder) {

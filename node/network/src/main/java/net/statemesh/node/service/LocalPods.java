@@ -35,12 +35,15 @@ final class LocalPods {
                 .findAny();
     }
 
-    /** Returns those of these UIDs whose pods must stop at once. A pod that is merely absent, as after a restore, keeps its grace period. */
-    Set<String> forcedAmong(Set<String> running) {
+    /**
+     * Returns the UIDs of the pods that must stop at once, and forgets those that are gone and no longer run. A pod that
+     * is merely absent, as after a restore, keeps its grace period.
+     */
+    Set<String> forced(Set<String> running) {
+        forced.retainAll(running);
         all().stream()
                 .filter(pod -> !OverduePods.mayRun(pod))
                 .forEach(pod -> forced.add(pod.getMetadata().getUid()));
-        forced.retainAll(running);
         return Set.copyOf(forced);
     }
 

@@ -195,11 +195,11 @@ public final class NetworkService implements AutoCloseable {
         }));
     }
 
-    /** Passes on the IDs of the sandboxes that the kubelet should have stopped. */
-    public void stopOverduePods(Consumer<List<String>> stop) {
+    /** Passes on the UIDs of the pods that the kubelet should have stopped, until it has removed their sandboxes. */
+    public void stopOverduePods(Consumer<Set<String>> stop) {
         OverduePods overdue = new OverduePods();
         parts.keep(Daemon.start("overdue-pods", Set.of(StateMeshException.class), () -> {
-            List<String> found = overdue.check(sandboxes.live().toList(), pods);
+            Set<String> found = overdue.check(sandboxes.links().keySet(), pods);
             if (!found.isEmpty()) {
                 stop.accept(found);
             }

@@ -2,6 +2,7 @@
 package net.statemesh.launcher.program;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.node.NodeMeter;
 import net.statemesh.node.disk.DiskUse;
-import net.statemesh.node.pod.ForcedStop;
+import net.statemesh.node.pod.PodProcesses;
 import net.statemesh.node.service.NetworkConfig;
 import net.statemesh.node.service.NetworkService;
 
@@ -109,7 +110,7 @@ public final class NetworkProgram implements Program {
                                 options.file("--node-key"),
                                 service.usage())) {
             service.limitTraffic(options.file("--kubeconfig").resolveSibling(OperatorSettings.FILE));
-            service.stopOverduePods(sandboxes -> ForcedStop.of(sandboxes, ContainerdPaths.SOCKET));
+            service.stopOverduePods(pods -> PodProcesses.kill(Path.of("/proc"), pods));
             life.untilSignalled();
         }
     }
