@@ -50,6 +50,7 @@ class PackageUpgradeTest {
 
         upgradeControlMachine();
         upgradeNode();
+        upgradedKubeletRunsVerifiedImages();
         systemdRestartsTheKilledProcess();
 
         assertThat(machines.run(CONTROL, CONTAINER)).isNotEmpty().isEqualTo(container);
@@ -97,6 +98,16 @@ class PackageUpgradeTest {
             assertThat(machines.run(NODE, "statemesh host logs --tail 1000 " + name))
                     .contains("event=started process=" + MACHINE_COMPONENTS);
         }
+    }
+
+    /** Both applications have the same base layers, so the node repeats the pull in a temporary containerd. */
+    private void upgradedKubeletRunsVerifiedImages() {
+        machines.run(NODE, "statemesh node upgrade");
+
+        new BareZone(machines).deploy(CONTROL, "statemesh", "wiki", "");
+
+        assertThat(machines.run(NODE, "cat /var/lib/statemesh/containerd/verified-images.json"))
+                .contains("/web", "/wiki");
     }
 
     private void systemdRestartsTheKilledProcess() {
