@@ -7,14 +7,13 @@ import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
 import com.fasterxml.jackson.core.filter.TokenFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import net.statemesh.machine.Json;
+import net.statemesh.machine.Sha256;
 import net.statemesh.node.cri.wire.ImageServiceGrpc;
 import net.statemesh.node.cri.wire.ImageSpec;
 import net.statemesh.node.cri.wire.ImageStatusRequest;
@@ -58,13 +57,7 @@ record CachedImage(String id, List<String> layers) {
     }
 
     private static String chain(String parent, String diffId) {
-        try {
-            return "sha256:"
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256")
-                                    .digest((parent + " " + diffId).getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return "sha256:"
+                + HexFormat.of().formatHex(Sha256.of((parent + " " + diffId).getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -51,8 +51,13 @@ public final class ImageProxy {
         this.zoneRegistry = zoneRegistry;
         images = ImageServiceGrpc.newBlockingStub(containerd.channel());
         snapshots = new ImageLayers(containerd);
-        verified = new VerifiedImages(root.resolve("verified-images.json"), new CriRuntime(containerd)::images);
+        verified = new VerifiedImages(root, new CriRuntime(containerd)::images);
         scratch = new ScratchPull(runtimes, snapshots);
+    }
+
+    /** Accepts the images of a kubelet that has not used the proxy. Call it before that kubelet's first request. */
+    public static void acceptCachedImages(Path root) throws IOException {
+        VerifiedImages.acceptCache(root);
     }
 
     public UnixServer listen(Path socket) throws IOException {
@@ -76,7 +81,7 @@ public final class ImageProxy {
         String repository = VerifiedImages.repositoryOf(reference);
         String project = request.getSandboxConfig().getMetadata().getNamespace();
         try (ActivePulls.Pull pull = pulls.begin(project, reference)) {
-            // This creates the record, which must precede the first pull.
+            // After an upgrade, this records the cache, so it must precede the first pull.
             Set<String> known = verified.layersOf(repository);
             CacheContents before = CacheContents.read(root, snapshots);
             PullImageResponse response = images.pullImage(request);

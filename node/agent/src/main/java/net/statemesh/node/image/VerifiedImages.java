@@ -20,15 +20,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Records which repositories have served which cached images. Each write drops the images that have left the cache. Thread-safe. */
 final class VerifiedImages {
+    private static final String FILE = "verified-images.json";
+    private static final int VERSION = 1;
+    private static final String ACCEPTS_CACHE = "acceptsCache";
+
     private record Key(String repository, String id) {}
 
     private final Path file;
     private final Supplier<List<ImageView>> cache;
     private @Nullable Map<Key, List<String>> layers;
 
-    VerifiedImages(Path file, Supplier<List<ImageView>> cache) {
-        this.file = file;
+    VerifiedImages(Path folder, Supplier<List<ImageView>> cache) {
+        file = folder.resolve(FILE);
         this.cache = cache;
+    }
+
+    /** The first reader replaces this request with the images that are cached then. An existing record stays. */
+    static void acceptCache(Path folder) throws IOException {
+        Path file = Files.createDirectories(folder).resolve(FILE);
+        if (Files.notExists(file)) {
+            ObjectNode request = Json.object().put("version", VERSION).put(ACCEPTS_CACHE, true);
+            AtomicFile.write(file, Json.bytes(request), AtomicFile.OWNER_ONLY);
+        }
     }
 
     /** Returns the repository as containerd spells it. */
@@ -60,7 +73,8 @@ final class VerifiedImages {
 
     private Map<Key, List<String>> loaded() throws IOException {
         if (layers == null) {
-            layers = Files.notExists(file) ? write(ofEarlierRelease()) : read();
+            JsonNode stored = read();
+            layers = stored.path(ACCEPTS_CACHE).booleanValue() ? write(ofEarlierRelease()) : entriesOf(stored);
         }
         return layers;
     }
@@ -75,10 +89,15 @@ final class VerifiedImages {
         return all;
     }
 
-    /** A damaged file counts as empty. */
-    private Map<Key, List<String>> read() throws IOException {
+    /** A file that is missing, damaged or of another version counts as empty. */
+    private JsonNode read() throws IOException {
+        JsonNode stored = Files.exists(file) ? Json.treeOrMissing(Files.readAllBytes(file)) : Json.object();
+        return stored.path("version").intValue() == VERSION ? stored : Json.object();
+    }
+
+    private static Map<Key, List<String>> entriesOf(JsonNode stored) {
         Map<Key, List<String>> all = new HashMap<>();
-        for (JsonNode entry : Json.treeOrMissing(Files.readAllBytes(file)).path("images")) {
+        for (JsonNode entry : stored.path("images")) {
             all.put(
                     new Key(entry.path("repository").asText(), entry.path("id").asText()),
                     entry.path("layers").valueStream().map(JsonNode::asText).toList());
@@ -87,7 +106,7 @@ final class VerifiedImages {
     }
 
     private Map<Key, List<String>> write(Map<Key, List<String>> all) throws IOException {
-        ObjectNode json = Json.object().put("version", 1);
+        ObjectNode json = Json.object().put("version", VERSION);
         all.forEach((key, chain) -> chain.forEach(json.withArrayProperty("images")
                 .addObject()
                 .put("repository", key.repository())

@@ -34,6 +34,7 @@ import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import net.statemesh.node.cri.wire.PodSandboxMetadata;
+import net.statemesh.node.image.ImageProxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class ImageServiceTest implements IsolatedScenario {
         CriRuntime kubelet = new CriRuntime(proxy);
         publish("shop/old", "old", layer("old"));
         pull(direct, ZONE + "/shop/old");
+        ImageProxy.acceptCachedImages(paths.containerd());
 
         Layer base = layer("base");
         Layer secret = layer("secret");

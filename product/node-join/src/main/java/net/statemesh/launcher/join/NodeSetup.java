@@ -28,6 +28,7 @@ import net.statemesh.launcher.process.Command;
 import net.statemesh.launcher.program.Placement;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.launcher.shared.SharedProcess;
+import net.statemesh.node.image.ImageProxy;
 import net.statemesh.node.preflight.Kvm;
 
 /** Brings the services of an enrolled node to the installed release. A join and an upgrade both end here. */
@@ -112,6 +113,9 @@ final class NodeSetup {
     /** A new grant changes the environment, which restarts the kubelet. */
     private Service kubelet(Path executable, NodeSettings settings, Allocatable machine) throws IOException {
         Path config = folder.path().resolve(SettingsFile.KUBELET_CONFIG);
+        if (Files.exists(config) && !Files.readString(config).contains(ContainerdPaths.IMAGES_SOCKET.toString())) {
+            ImageProxy.acceptCachedImages(Places.CONTAINERD);
+        }
         long diskBytes = Files.createDirectories(Places.KUBELET).toFile().getTotalSpace();
         PrivateFile.write(
                 config,
