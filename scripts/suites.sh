@@ -4,6 +4,8 @@
 # The caller has sourced maven.sh, reports.sh, tests.sh, upstream.sh, s3-tools.sh and compatibility.sh.
 
 class_timeout_seconds=9000
+# User namespaces need containerd 2, which no stable release of Debian has.
+current_runtime_suite=forky
 # shellcheck disable=SC2034 # read by ./build
 mesh_packages=(wireguard-go:wireguard-go wireguard-tools:wg nftables:nft conntrack:conntrack iputils-ping:ping socat:socat)
 # shellcheck disable=SC2034
@@ -44,10 +46,9 @@ use_oldest_binaries() {
   [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.oldest=$binaries")
 }
 
-# User namespaces need containerd 2, which no stable release of Debian has.
 use_current_runtime() {
   local binaries
-  binaries=$(upstream_runtime_suite=forky upstream_binaries)
+  binaries=$(upstream_runtime_suite=$current_runtime_suite upstream_binaries)
   [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.runtime=$binaries")
 }
 
@@ -142,9 +143,9 @@ summarise_classes() {
     }'
 }
 
-# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--finish=NAMES] [--binaries DIR] [NAME...]
+# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--finish=NAMES] [--binaries DIR] [--user-namespaces] [NAME...]
 journeys() {
-  local engine='' zone='' faults='' binaries='' selected=() classes='' class results=$root/.build/suites/journeys
+  local engine='' zone='' faults='' binaries='' runtime='' selected=() classes='' class results=$root/.build/suites/journeys
   while [ $# -gt 0 ]; do
     case $1 in
       --engine | --zone | --binaries) [ $# -gt 1 ] || fail "$1 needs a value." 1; printf -v "${1#--}" %s "$2"; shift ;;
@@ -152,6 +153,7 @@ journeys() {
       --faults=?*) faults=${1#*=} ;;
       --no-faults) faults=none ;;
       --finish=?*) properties+=("-Dstatemesh.finish=${1#*=}") ;;
+      --user-namespaces) runtime=$current_runtime_suite; properties+=(-Dstatemesh.userNamespaces=true) ;;
       -*) fail "There is no option '$1'. Run ./build help." 1 ;;
       *) selected+=("$1") ;;
     esac
@@ -171,7 +173,7 @@ journeys() {
     *) fail "--engine: '$engine' is neither embedded nor kubernetes." 1 ;;
   esac
   prepare_journeys
-  [ "$engine" = embedded ] || use_binaries "$binaries"
+  [ "$engine" = embedded ] || upstream_runtime_suite=$runtime use_binaries "$binaries"
   properties+=("-Dstatemesh.faults=${faults:-all}" "-Dstatemesh.journeys=$(IFS=,; echo "${selected[*]}")")
   compile_tests -pl acceptance -am || return
   classes=$(for class in $classes; do echo "tests/acceptance net.statemesh.acceptance.journeys.$class"; done)

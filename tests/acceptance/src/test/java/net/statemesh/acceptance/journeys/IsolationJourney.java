@@ -32,6 +32,12 @@ final class IsolationJourney extends Journey implements Journey.WithFinish {
         neighbour.register();
         url = deployPage("visitor", "visitor");
         deployPage(neighbour.actor(), "vault", "vault");
+        if (setup.engine() == Engine.KUBERNETES && Boolean.getBoolean("statemesh.userNamespaces")) {
+            assertThat(exec(owner(), "visitor", "cat /proc/self/uid_map")
+                            .succeeded()
+                            .strip())
+                    .matches(UserNamespaceJourney.UNPRIVILEGED_IDS);
+        }
         assertThat(json(owner(), "projects", "usage"))
                 .as("the image counts against the default quota")
                 .filteredOn(row -> row.path("usedBytes").asLong() > 0)
@@ -60,9 +66,21 @@ final class IsolationJourney extends Journey implements Journey.WithFinish {
         assertThat(fetch(neighbour.actor(), "vault", visitor, DENIAL_SECONDS)).isEqualTo("denied");
     }
 
-    /** The administrator suspends one project, and lifts the suspension. */
     @Override
     public void finish() {
+        suspendAndResume();
+        if (setup.engine() == Engine.KUBERNETES) {
+            setup.awaitAllElected();
+            try (var cache = new ImageCacheJourney(customer.sibling("cached").register());
+                    var limits = new OperatorLimitsJourney(
+                            customer.sibling("refused").register())) {
+                cache.perform();
+                limits.performRefusal();
+            }
+        }
+    }
+
+    private void suspendAndResume() {
         setup.admin().ok("projects", "suspend", customer.name(), "--reason=Phishing", "--no-wait");
         eventually(() -> assertThat(Replicas.ready(owner(), "visitor")).isEmpty());
         eventually(() -> assertThat(owner().curl(url).out()).isNotEqualTo("visitor"));

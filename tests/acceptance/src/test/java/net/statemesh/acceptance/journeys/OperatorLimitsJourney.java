@@ -32,6 +32,14 @@ final class OperatorLimitsJourney extends Journey {
         owner().ok("apps", "delete", "guest", "--yes");
     }
 
+    /** Takes the only step that leaves the pods of other projects where they are. */
+    void performRefusal() {
+        url = deployPage("guest", "guest");
+        refuseProject(currentNode());
+        verify();
+        owner().ok("apps", "delete", "guest", "--yes");
+    }
+
     @Override
     void verify() {
         awaitPage(url, "guest");

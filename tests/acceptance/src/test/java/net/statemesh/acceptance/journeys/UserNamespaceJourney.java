@@ -8,6 +8,8 @@ import net.statemesh.acceptance.Shell;
 
 /** A new project runs on any runtime. With containerd 2, the root user of its builds and replicas is unprivileged. No node has gVisor. */
 final class UserNamespaceJourney extends Journey {
+    static final String UNPRIVILEGED_IDS = " *0 +[1-9]\\d+ +65536";
+
     private static final String FEATURES = "{.items[*].status.runtimeHandlers[*].features.userNamespaces}";
     private static final String DOCKERFILE = """
             FROM scratch
@@ -51,7 +53,7 @@ final class UserNamespaceJourney extends Journey {
 
     @Override
     void verify() {
-        String mapping = isSupported() ? " *0 +[1-9]\\d+ +65536" : " *0 +0 +4294967295";
+        String mapping = isSupported() ? UNPRIVILEGED_IDS : " *0 +0 +4294967295";
         assertThat(exec(owner(), "web", "cat /www/ids /proc/self/uid_map")
                         .succeeded()
                         .lines())
