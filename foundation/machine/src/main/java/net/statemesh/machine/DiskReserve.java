@@ -6,6 +6,9 @@ public final class DiskReserve {
     /** The reserve of a local zone, which shares its disk with everything else on the host. */
     public static final long MIN_BYTES = 2L << 30;
 
+    /** With fewer free inodes, the kubelet evicts pods. */
+    public static final int NODE_INODES_PERCENT = 5;
+
     private static final long MAX_CONTROL_BYTES = 8L << 30;
     private static final long MAX_NODE_BYTES = 20L << 30;
     private static final int DIVISOR = 10;

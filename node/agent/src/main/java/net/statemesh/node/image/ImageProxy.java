@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import net.statemesh.api.access.ImageRepository;
 import net.statemesh.node.cri.CriChannel;
 import net.statemesh.node.cri.CriRuntime;
@@ -41,18 +42,25 @@ public final class ImageProxy {
     private final ImageServiceGrpc.ImageServiceBlockingStub images;
     private final ImageLayers snapshots;
     private final VerifiedImages verified;
+    private final PullWatcher watcher;
     private final ScratchPull scratch;
     private final ActivePulls pulls = new ActivePulls();
 
     /** {@code root} is containerd's data folder, which also holds the record of verified images. */
-    public ImageProxy(CriChannel containerd, Path root, String zoneRegistry, ScratchRuntime.Factory runtimes) {
+    public ImageProxy(
+            CriChannel containerd,
+            Path root,
+            String zoneRegistry,
+            ScratchRuntime.Factory runtimes,
+            DiskHeadroom.Source disk) {
         this.containerd = containerd;
         this.root = root;
         this.zoneRegistry = zoneRegistry;
         images = ImageServiceGrpc.newBlockingStub(containerd.channel());
         snapshots = new ImageLayers(containerd);
         verified = new VerifiedImages(root, new CriRuntime(containerd)::images);
-        scratch = new ScratchPull(runtimes, snapshots);
+        watcher = new PullWatcher(disk);
+        scratch = new ScratchPull(runtimes, snapshots, watcher);
     }
 
     /** Accepts the images of a kubelet that has not used the proxy. Call it before that kubelet's first request. */
@@ -84,7 +92,8 @@ public final class ImageProxy {
             // After an upgrade, this records the cache, so it must precede the first pull.
             Set<String> known = verified.layersOf(repository);
             CacheContents before = CacheContents.read(root, snapshots);
-            PullImageResponse response = images.pullImage(request);
+            PullImageResponse response = watcher.await(
+                    ImageServiceGrpc.newFutureStub(containerd.channel()).pullImage(request), () -> {});
             if (isTrusted(reference) || verified.has(repository, response.getImageRef())) {
                 return response;
             }
@@ -99,6 +108,8 @@ public final class ImageProxy {
             }
             verified.add(repository, image);
             return response;
+        } catch (ExecutionException e) {
+            throw Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
         } catch (IOException e) {
             LOG.warn("event=image-not-verified project={} image={}", project, reference);
             throw Status.FAILED_PRECONDITION

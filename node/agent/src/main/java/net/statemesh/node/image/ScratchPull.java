@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import net.statemesh.node.cri.ImageLayers;
 import net.statemesh.node.cri.wire.ImageServiceGrpc;
 import net.statemesh.node.cri.wire.ImageSpec;
@@ -15,9 +14,8 @@ import net.statemesh.node.cri.wire.PullImageRequest;
 import net.statemesh.node.cri.wire.PullImageResponse;
 
 /** Repeats a pull in an empty containerd, where it succeeds only if the registry has the content. */
-record ScratchPull(ScratchRuntime.Factory runtimes, ImageLayers cache) {
+record ScratchPull(ScratchRuntime.Factory runtimes, ImageLayers cache, PullWatcher watcher) {
     private static final long TIMEOUT_MINUTES = 60;
-    private static final long MEASUREMENT_SECONDS = 2;
 
     /** Allows for the packed and the unpacked form of each layer. */
     private static final int DISK_FACTOR = 3;
@@ -45,7 +43,7 @@ record ScratchPull(ScratchRuntime.Factory runtimes, ImageLayers cache) {
     }
 
     /** Omits the pod's runtime handler, which only the node's containerd knows. */
-    private static String pull(ScratchRuntime scratch, PullImageRequest request, long limitBytes)
+    private String pull(ScratchRuntime scratch, PullImageRequest request, long limitBytes)
             throws IOException, InterruptedException {
         Future<PullImageResponse> pull = ImageServiceGrpc.newFutureStub(
                         scratch.channel().channel())
@@ -55,20 +53,19 @@ record ScratchPull(ScratchRuntime.Factory runtimes, ImageLayers cache) {
                         .setImage(ImageSpec.newBuilder()
                                 .setImage(request.getImage().getImage()))
                         .build());
-        while (true) {
-            try {
-                return pull.get(MEASUREMENT_SECONDS, TimeUnit.SECONDS).getImageRef();
-            } catch (ExecutionException e) {
+        PullWatcher.Check size = () -> {
+            if (scratch.usedBytes() > limitBytes) {
                 throw new IOException(
-                        "its repository must serve every part of it, even if the node has cached that part: "
-                                + Status.fromThrowable(e).getDescription(),
-                        e);
-            } catch (TimeoutException e) {
-                if (scratch.usedBytes() > limitBytes) {
-                    throw new IOException(
-                            "the registry served more than the " + limitBytes + " bytes that the image can need", e);
-                }
+                        "the registry served more than the " + limitBytes + " bytes that the image can need");
             }
+        };
+        try {
+            return watcher.await(pull, size).getImageRef();
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    "its repository must serve every part of it, even if the node has cached that part: "
+                            + Status.fromThrowable(e).getDescription(),
+                    e);
         }
     }
 }

@@ -8,9 +8,12 @@ import java.util.Set;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.launcher.folder.NodePaths;
+import net.statemesh.machine.DiskReserve;
 import net.statemesh.node.cri.CriChannel;
+import net.statemesh.node.image.DiskHeadroom;
 import net.statemesh.node.image.ImageProxy;
 import net.statemesh.node.image.ScratchRuntime;
+import net.statemesh.storage.disk.Libc;
 
 /** Serves the image proxy to the kubelet of an enrolled node. */
 final class ImageService {
@@ -23,7 +26,7 @@ final class ImageService {
             ScratchContainerd.removeAll(paths);
             Files.createDirectories(ContainerdPaths.STATE);
             try (CriChannel containerd = CriChannel.open(ContainerdPaths.SOCKET);
-                    var _ = new ImageProxy(containerd, paths.containerd(), registry, runtimes)
+                    var _ = new ImageProxy(containerd, paths.containerd(), registry, runtimes, () -> headroom(paths))
                             .listen(ContainerdPaths.IMAGES_SOCKET)) {
                 while (Files.exists(ContainerdPaths.IMAGES_SOCKET)) {
                     Thread.sleep(CHECK_INTERVAL);
@@ -31,5 +34,14 @@ final class ImageService {
             }
             return CHECK_INTERVAL;
         });
+    }
+
+    private static DiskHeadroom headroom(NodePaths paths) throws IOException {
+        Libc.FileSystemUse disk = Libc.fileSystemUse(paths.containerd());
+        long reserveBytes =
+                MachineObserver.reserveOf(paths.node()).applyAsLong(disk.bytes().total());
+        long reserveInodes = disk.inodes().total() / 100 * DiskReserve.NODE_INODES_PERCENT;
+        return new DiskHeadroom(
+                disk.bytes().available() - reserveBytes, disk.inodes().free() - reserveInodes);
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import net.statemesh.launcher.control.IsolatedScenario;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.machine.DiskReserve;
 import net.statemesh.machine.Json;
 import net.statemesh.node.cri.CriChannel;
 import net.statemesh.node.cri.CriRuntime;
@@ -35,6 +37,7 @@ import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import net.statemesh.node.cri.wire.PodSandboxMetadata;
 import net.statemesh.node.image.ImageProxy;
+import net.statemesh.storage.disk.Libc;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +71,8 @@ class ImageServiceTest implements IsolatedScenario {
                                 paths, ImagePullsTest.enroll(paths, "192.168.7.2"), Map.of(), true, false))
                         .getFirst())
                 .configure();
+        shell("mkdir -p %1$s; truncate -s 3500M %2$s; mkfs.ext4 -qm0 -N 30000 %2$s; mount -o loop %2$s %1$s"
+                .formatted(paths.containerd(), root.resolve("disk")));
         startRegistry();
         Process containerd = start(service.command());
         proxy = CriChannel.open(ContainerdPaths.IMAGES_SOCKET);
@@ -86,6 +91,7 @@ class ImageServiceTest implements IsolatedScenario {
         }
         secondPullIsCheckedAndConfined(base, secret);
         layerThatArrivesDuringThePullIsNotEnough();
+        imageThatOutgrowsTheDiskIsStoppedAndRemoved();
         assertThat(paths.containerd().resolve("scratch")).isEmptyDirectory();
         assertThat(ContainerdPaths.STATE.resolve("scratch")).isEmptyDirectory();
 
@@ -172,6 +178,27 @@ class ImageServiceTest implements IsolatedScenario {
         assertRefused(EXTERNAL + "/thief/early", "wrong diff id");
     }
 
+    /** The first layer fits, and the second would take the disk into its reserve. */
+    private void imageThatOutgrowsTheDiskIsStoppedAndRemoved() throws IOException {
+        File disk = paths.containerd().toFile();
+        long freeBytes = disk.getUsableSpace();
+        publish("films/huge", "huge", layer("fits", "truncate -s 200M"), layer("huge", "truncate -s 1200M"));
+        assertThatThrownBy(() -> pull(EXTERNAL + "/films/huge")).hasMessageContaining("less than 512 MiB left");
+        assertThat(disk.getUsableSpace()).isGreaterThan(DiskReserve.MIN_BYTES);
+        await().untilAsserted(() -> assertThat(disk.getUsableSpace()).isGreaterThan(freeBytes - (1 << 20)));
+
+        publish("films/many", "many", layer("many", "mkdir many; seq -f many/%g 30000 | xargs touch"));
+        assertThatThrownBy(() -> pull(EXTERNAL + "/films/many")).hasMessageContaining("fewer than 20000 inodes left");
+        await().untilAsserted(() -> assertThat(
+                        Libc.fileSystemUse(paths.containerd()).inodes().free())
+                .isGreaterThan(29_000));
+
+        Path filler = paths.containerd().resolve("filler");
+        shell("fallocate -l 1G " + filler);
+        assertThat(downloadsFor("blog/web")).isEmpty();
+        Files.delete(filler);
+    }
+
     /** The first words show that the node's containerd had accepted the image. */
     private void assertRefused(String image, String cause) {
         assertThatThrownBy(() -> pull(image)).hasMessageContainingAll("could not be verified", cause);
@@ -240,7 +267,12 @@ class ImageServiceTest implements IsolatedScenario {
     }
 
     private Layer layer(String name) throws IOException {
-        shell("cd %1$s; echo %2$s > %2$s; tar cf %2$s.tar %2$s; gzip < %2$s.tar > %2$s.tgz".formatted(root, name));
+        return layer(name, "echo " + name + " >");
+    }
+
+    /** The command gets the name of the layer's file or folder, and creates it. */
+    private Layer layer(String name, String command) throws IOException {
+        shell("cd %1$s; %3$s %2$s; tar cf %2$s.tar %2$s; gzip < %2$s.tar > %2$s.tgz".formatted(root, name, command));
         Path file = root.resolve(name + ".tgz");
         return new Layer(name, file, "sha256:" + Sha256.of(file), "sha256:" + Sha256.of(root.resolve(name + ".tar")));
     }
