@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.join;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.launcher.containerd.ContainerdPaths;
 import net.statemesh.machine.DiskReserve;
+import net.statemesh.machine.Json;
 
 /**
  * The kubelet's configuration on an enrolled machine. Pure.
@@ -40,6 +42,12 @@ record KubeletConfiguration(
         return new Allocatable(
                 machine.cpuMillis() - RESERVED_CPU_MILLIS,
                 machine.memoryBytes() - Math.max(MIN_RESERVED_BYTES, machine.memoryBytes() / RESERVED_MEMORY_DIVISOR));
+    }
+
+    /** Returns whether an earlier release wrote this configuration. A damaged file does not count. */
+    static boolean predatesImageProxy(byte[] content) {
+        JsonNode config = Json.treeOrMissing(content);
+        return config.has("containerRuntimeEndpoint") && !config.has("imageServiceEndpoint");
     }
 
     /** Everything beyond the grant is reserved, so that the kubelet reports no more than the zone accepts. */
@@ -87,9 +95,9 @@ record KubeletConfiguration(
         config.putObject("evictionHard")
                 .put("memory.available", "100Mi")
                 .put("nodefs.available", diskReserve)
-                .put("nodefs.inodesFree", "5%")
+                .put("nodefs.inodesFree", DiskReserve.NODE_INODES_PERCENT + "%")
                 .put("imagefs.available", diskReserve)
-                .put("imagefs.inodesFree", "5%")
+                .put("imagefs.inodesFree", DiskReserve.NODE_INODES_PERCENT + "%")
                 .put("pid.available", "5%");
         config.putObject("evictionMinimumReclaim")
                 .put("nodefs.available", "512Mi")

@@ -113,7 +113,7 @@ final class NodeSetup {
     /** A new grant changes the environment, which restarts the kubelet. */
     private Service kubelet(Path executable, NodeSettings settings, Allocatable machine) throws IOException {
         Path config = folder.path().resolve(SettingsFile.KUBELET_CONFIG);
-        if (Files.exists(config) && !Files.readString(config).contains(ContainerdPaths.IMAGES_SOCKET.toString())) {
+        if (Files.exists(config) && KubeletConfiguration.predatesImageProxy(Files.readAllBytes(config))) {
             ImageProxy.acceptCachedImages(Places.CONTAINERD);
         }
         long diskBytes = Files.createDirectories(Places.KUBELET).toFile().getTotalSpace();

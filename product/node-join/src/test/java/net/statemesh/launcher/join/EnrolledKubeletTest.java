@@ -54,6 +54,19 @@ class EnrolledKubeletTest {
         assertThat(config.at("/systemReserved/memory").asLong()).isEqualTo(reservedMebibytes << 20);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"containerRuntimeEndpoint": "a"}                              | true
+            {"containerRuntimeEndpoint": "a", "imageServiceEndpoint": "b"} | false
+            {"containerRuntimeEndpoint": "a",                              | false
+            {}                                                             | false
+            ''                                                             | false
+            """)
+    void onlyAValidConfigurationCountsAsThatOfAnEarlierRelease(String content, boolean isEarlier) {
+        assertThat(KubeletConfiguration.predatesImageProxy(content.getBytes(UTF_8)))
+                .isEqualTo(isEarlier);
+    }
+
     /** The three lengths need different Base64 padding. */
     @ParameterizedTest
     @ValueSource(strings = {"web-1", "web-12", "web.123"})
