@@ -159,6 +159,7 @@ journeys() {
     esac
     shift
   done
+  [[ -z $binaries || -z $runtime ]] || fail "--binaries and --user-namespaces both choose the container runtime. Use only one of them." 1
   if [ -n "$zone" ]; then
     [ -r "$zone/zone.json" ] || fail "--zone: '$zone' is not the folder of a zone that \`statemesh up\` started, such as ~/.statemesh/local-1." 1
     [ ${#selected[@]} -gt 0 ] || fail "--zone needs the names of journeys, such as volumes. docs/reference/support-matrix.md lists them." 1
