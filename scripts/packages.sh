@@ -5,6 +5,7 @@
 # Without FILE, dpkg is asked.
 
 native_packages=(clang:clang llvm:llvm-strip libbpf-dev:/usr/include/bpf/bpf_helpers.h libc6-dev:/usr/include/stdio.h)
+repository_packages=(apt-utils:apt-ftparchive gpg:gpg gpg-agent:gpg-agent)
 
 # usage: install_packages PACKAGE[:FILE]...
 # Lists the missing packages and installs them with at most one call of sudo. A package whose name ends with '?' is left out if the

@@ -81,7 +81,7 @@ suite() {
   classes=$(suite_classes "$tags" "$@") || return
   [ -n "$resume" ] || [ $# -gt 0 ] || rm -rf "$results"
   [[ $classes != *UpgradeTest* ]] || use_release
-  [[ $classes != *RollingUpgradeTest* ]] || use_oldest_binaries
+  [[ $classes != *RollingUpgradeTest* ]] || { install_packages "${repository_packages[@]}"; use_oldest_binaries; }
   [[ $classes != *UntrustedCodeTest* ]] || use_current_runtime
   [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* && $classes != *PackageUpgradeTest* ]] || use_machine_image
   while read -r folder class; do
