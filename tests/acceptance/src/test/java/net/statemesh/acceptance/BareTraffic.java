@@ -62,10 +62,11 @@ final class BareTraffic {
     void verify() throws IOException {
         machines.eventually(
                 CLIENT, "test $(wc -l </srv/rows.log) -gt " + lines("rows.log").size());
+        machines.eventually(CLIENT, "test $(wc -l </srv/requests.log) -gt " + verifiedRequests);
         verifyLogs();
     }
 
-    /** Waits for the requests in progress, and verifies them. */
+    /** Waits for any requests in progress, and verifies them. */
     void finish() throws IOException {
         machines.eventually(CLIENT, "touch /srv/traffic.stop; ! systemctl is-active traffic");
         verifyLogs();
@@ -85,7 +86,6 @@ final class BareTraffic {
                 "%tT %d requests and %d committed rows so far%n",
                 System.currentTimeMillis(), all.size(), committed.size());
         assertThat(recent)
-                .isNotEmpty()
                 .filteredOn(line -> !line.endsWith("s web"))
                 .as("failed requests")
                 .isEmpty();
