@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import net.statemesh.api.application.Priority;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,13 @@ public record ProjectSpec(
         ProjectIsolation isolation,
 
         @JsonPropertyDescription("Stops the project's workloads, routes and buckets, and keeps its data.") @Nullable
-        Suspension suspension) {
+        Suspension suspension,
+
+        @JsonPropertyDescription(
+                "Lowest trust tier of the nodes that may run the project's pods and read their Secrets: vouched, measured or probation. Absent means vouched.")
+        @Pattern("^(vouched|measured|probation)$")
+        @Nullable
+        String minimumTrust) {
     public ProjectSpec {
         profile = profile == null ? Profile.CLOUD : profile;
         highestPriority = highestPriority == null ? Priority.NORMAL : highestPriority;
@@ -56,14 +63,26 @@ public record ProjectSpec(
         this(displayName, profile, quota, highestPriority, owner, null, null);
     }
 
+    public ProjectSpec(
+            @Nullable String displayName,
+            Profile profile,
+            @Nullable ProjectQuota quota,
+            Priority highestPriority,
+            @Nullable String owner,
+            @Nullable ProjectIsolation isolation,
+            @Nullable Suspension suspension) {
+        this(displayName, profile, quota, highestPriority, owner, isolation, suspension, null);
+    }
+
     ProjectSpec withQuota(ProjectQuota other) {
-        return new ProjectSpec(displayName, profile, other, highestPriority, owner, isolation, suspension);
+        return new ProjectSpec(
+                displayName, profile, other, highestPriority, owner, isolation, suspension, minimumTrust);
     }
 
     public ProjectSpec withDefaultIsolation(ProjectIsolation other) {
         return isolation != null
                 ? this
-                : new ProjectSpec(displayName, profile, quota, highestPriority, owner, other, suspension);
+                : new ProjectSpec(displayName, profile, quota, highestPriority, owner, other, suspension, minimumTrust);
     }
 
     public static ProjectSpec ownedBy(@Nullable String owner) {

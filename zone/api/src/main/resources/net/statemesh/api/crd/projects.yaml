@@ -59,6 +59,12 @@ spec:
                 - "Sandbox"
                 - "UserNamespace"
                 type: "string"
+              minimumTrust:
+                description: "Lowest trust tier of the nodes that may run the project's\
+                  \ pods and read their Secrets: vouched, measured or probation. Absent\
+                  \ means vouched."
+                pattern: "^(vouched|measured|probation)$"
+                type: "string"
               owner:
                 description: "User name or wallet address of the owner. Without it,\
                   \ only administrators have access."
