@@ -63,6 +63,7 @@
     <module>zone/cluster</module>
     <module>node/join</module>
     <module>node/machines</module>
+    <module>node/capacity</module>
     <module>money/billing</module>
     <module>money/metering</module>
     <module>clients/deploy</module>
@@ -225,6 +226,11 @@
       <dependency>
         <groupId>net.statemesh</groupId>
         <artifactId>machines</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.statemesh</groupId>
+        <artifactId>capacity</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -71,6 +71,7 @@ class LayersTest {
             node: api csi daemon datapath errors health identity machine network
             join: api daemon errors evm identity machine mesh
             machines: api errors images machine
+            capacity: api daemon errors machine vdf
 
             metering: api daemon errors evm machine
             payments: client contracts daemon errors evm machine
@@ -85,13 +86,13 @@ class LayersTest {
 
             host: api billing cli client cluster daemon datapath deploy directory errors evm identity join machine \
                 network node payments postgres
-            services: host api builder daemon deploy errors identity images ingress machine mesh postgres storage zone
+            services: host api builder capacity daemon deploy errors identity images ingress machine mesh postgres storage zone
             control: host services api billing client cluster contracts cron daemon errors evm identity join machine \
                 mesh validator zone
-            components: host services control api billing bridge cli client cluster console contracts daemon datapath \
+            components: host services control api billing bridge capacity cli client cluster console contracts daemon datapath \
                 deploy directory errors evm gateway identity images ingress join kube-embedded machine mesh metering \
                 mounts network node payments postgres storage tower validator volumes zone
-            node-join: host control components api cli client cluster contracts deploy errors evm identity images join \
+            node-join: host control components api capacity cli client cluster contracts deploy errors evm identity images join \
                 machine mesh mounts network node tower
             lifecycle: host services control components api billing bridge cli client cluster contracts daemon deploy \
                 directory errors evm gateway identity join kube-embedded machine node payments s3-client tower validator \
