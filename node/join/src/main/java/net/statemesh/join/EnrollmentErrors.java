@@ -34,6 +34,12 @@ public final class EnrollmentErrors {
     public static final ErrorCode TOO_MANY_REQUESTS = new ErrorCode("SM-ENROLL-012", ErrorKind.USER);
     /** The machine's container runtime has known escapes, and the zone refuses such nodes. */
     public static final ErrorCode VULNERABLE_RUNTIME = new ErrorCode("SM-ENROLL-013", ErrorKind.USER);
+    /** The zone does not accept machines without an invitation. */
+    public static final ErrorCode CLOSED = new ErrorCode("SM-ENROLL-014", ErrorKind.USER);
+    /** The zone's chain node sees no sufficient bond of this owner for the node key. */
+    public static final ErrorCode NO_BOND = new ErrorCode("SM-ENROLL-015", ErrorKind.USER);
+    /** The owner, the subnet or the zone has reached its limit on nodes or applications. */
+    public static final ErrorCode LIMIT_REACHED = new ErrorCode("SM-ENROLL-016", ErrorKind.USER);
 
     private EnrollmentErrors() {}
 

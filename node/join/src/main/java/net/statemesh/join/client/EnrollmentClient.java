@@ -3,6 +3,7 @@ package net.statemesh.join.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,10 +12,13 @@ import java.net.SocketException;
 import java.net.URI;
 import java.security.KeyPair;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManager;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Retry;
@@ -34,6 +39,7 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EdgeProfile;
+import net.statemesh.join.protocol.EnrollmentEndpoint;
 import net.statemesh.join.protocol.EnrollmentJson;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
@@ -68,10 +74,69 @@ public final class EnrollmentClient {
         this.clock = clock;
     }
 
+    /**
+     * Downloads the CAs that the registry names, and returns a client that trusts only them. The download is not
+     * authenticated, so nothing else of it is used.
+     */
+    public static EnrollmentClient discover(EnrollmentEndpoint endpoint, InstantSource clock) {
+        List<String> evidence = new ArrayList<>();
+        for (URI server : endpoint.servers()) {
+            try {
+                String response = postUntilAnswered(
+                        server.resolve(Messages.Inquiry.PATH),
+                        Tls.unverifiedTrust(_ -> {}),
+                        EnrollmentJson.write(Messages.Inquiry.ANONYMOUS));
+                byte[] pem = EnrollmentJson.read(response, Messages.Terms.class)
+                        .authorities()
+                        .getBytes(UTF_8);
+                List<X509Certificate> named =
+                        CertificateFactory.getInstance("X.509")
+                                .generateCertificates(new ByteArrayInputStream(pem))
+                                .stream()
+                                .map(X509Certificate.class::cast)
+                                .filter(endpoint::names)
+                                .toList();
+                if (!named.isEmpty()) {
+                    return new EnrollmentClient(
+                            Stream.concat(Stream.of(server), endpoint.servers().stream())
+                                    .distinct()
+                                    .toList(),
+                            named,
+                            clock);
+                }
+                evidence.add(server + ": its CA is not the one that the chain names");
+            } catch (IOException | CertificateException | StateMeshException e) {
+                evidence.add(server + ": "
+                        + String.valueOf(rootCause(e).getMessage()).replaceAll("\\p{C}", " "));
+            }
+        }
+        throw new StateMeshException(
+                EnrollmentErrors.UNAVAILABLE,
+                "no enrollment service with the zone's identity is available from this machine.",
+                evidence,
+                List.of("allow outgoing connections to those addresses, then run the command again"));
+    }
+
     /** Fails unless the zone would accept the invitation and both clocks agree. */
     public ZoneProfile check(Messages.Check request) {
         Messages.Checked checked = call(Messages.Check.PATH, _ -> request, Messages.Checked.class);
-        Duration skew = Duration.between(checked.time(), clock.instant());
+        requireSameTime(checked.time());
+        return checked.zone();
+    }
+
+    /** Also fails unless both clocks agree. */
+    public Messages.Terms terms(Messages.Inquiry request) {
+        Messages.Terms terms = call(Messages.Inquiry.PATH, _ -> request, Messages.Terms.class);
+        requireSameTime(terms.time());
+        return terms;
+    }
+
+    public Messages.Invited apply(Messages.Apply request, SigningKey nodeKey) {
+        return callSigned(Messages.Apply.PATH, request, nodeKey, Messages.Invited.class);
+    }
+
+    private void requireSameTime(Instant ofZone) {
+        Duration skew = Duration.between(ofZone, clock.instant());
         if (skew.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             throw EnrollmentErrors.error(
                     EnrollmentErrors.WRONG_CLOCK,
@@ -80,7 +145,6 @@ public final class EnrollmentClient {
                             + MAX_CLOCK_SKEW.toSeconds() + " s are accepted.",
                     SET_CLOCK);
         }
-        return checked.zone();
     }
 
     public Messages.Enrolled enroll(Messages.Enroll request, SigningKey nodeKey) {
@@ -176,7 +240,8 @@ public final class EnrollmentClient {
         IOException failure = new IOException("this machine trusts no CA");
         for (X509Certificate authority : authorities) {
             try {
-                return postUntilAnswered(url, authority, EnrollmentJson.write(request.apply(authority)));
+                return postUntilAnswered(
+                        url, Tls.trust(List.of(authority)), EnrollmentJson.write(request.apply(authority)));
             } catch (SSLHandshakeException e) {
                 failure = e;
             }
@@ -188,9 +253,9 @@ public final class EnrollmentClient {
      * The server closes a connection whose request takes too long, as the first TLS handshake of a slow machine can.
      * The next handshake finds the cryptography loaded, and every operation can be repeated.
      */
-    private String postUntilAnswered(URI url, X509Certificate authority, String request) throws IOException {
+    private static String postUntilAnswered(URI url, TrustManager trust, String request) throws IOException {
         return new Retry(MAX_ATTEMPTS, e -> e instanceof IOException failure && wasClosedByServer(failure))
-                .call(() -> post(url, authority, request));
+                .call(() -> post(url, trust, request));
     }
 
     /** The subclasses of SocketException report that no connection was established. */
@@ -201,9 +266,9 @@ public final class EnrollmentClient {
                 || Stream.of(cause.getSuppressed()).anyMatch(SocketException.class::isInstance);
     }
 
-    private String post(URI url, X509Certificate authority, String request) throws IOException {
+    private static String post(URI url, TrustManager trust, String request) throws IOException {
         try (HttpCall call = new HttpCall(url, Proxy.NO_PROXY, CONNECT_TIMEOUT_MILLIS, READ_TIMEOUT_MILLIS)) {
-            call.tls(Tls.context("TLSv1.3", null, Tls.trust(List.of(authority))).getSocketFactory())
+            call.tls(Tls.context("TLSv1.3", null, trust).getSocketFactory())
                     .withoutRedirects()
                     .postJson(request.getBytes(UTF_8));
             String response = call.text(EnrollmentJson.MAX_MESSAGE_BYTES);

@@ -7,14 +7,57 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.node.OpenTerms;
 import net.statemesh.machine.Sha256;
 
 /**
- * The bodies of the protocol. Each request is a POST to its path, and all except {@link Check} travel in a
- * {@link SignedRequest}.
+ * The bodies of the protocol. Each request is a POST to its path, and all except {@link Check} and
+ * {@link Inquiry} travel in a {@link SignedRequest}.
  */
 public final class Messages {
     private Messages() {}
+
+    /**
+     * Asks for the zone's {@link Terms}, and changes nothing. With an owner, it fails if the zone would refuse the
+     * application for another reason than its bond.
+     *
+     * @param nodeKey empty if the machine has no key yet
+     */
+    public record Inquiry(String name, String nodeKey, String owner) {
+        public static final String PATH = "/v1/terms";
+        public static final Inquiry ANONYMOUS = new Inquiry("", "", "");
+    }
+
+    /**
+     * The response to {@link Inquiry}.
+     *
+     * @param authorities the zone's CAs in PEM format
+     * @param prices the data of the zone's price list; empty in a zone without billing
+     */
+    public record Terms(
+            ZoneProfile zone,
+            String authorities,
+            OpenTerms terms,
+            Map<String, String> prices,
+            Utilization utilization,
+            Instant time) {}
+
+    /** The share of the allocatable CPU that customers have reserved, from 0 to 1, on all nodes and on unvouched ones. */
+    public record Utilization(double ofZone, double ofUnvouched, int nodes, int unvouchedNodes) {}
+
+    /**
+     * Asks for an invitation that only the signing key can use. A repeated request returns the same one, also after the
+     * machine has enrolled or the zone has closed.
+     *
+     * @param name empty for a name that is derived from the node key
+     * @param owner the account that has locked the bond
+     */
+    public record Apply(String name, String owner) {
+        public static final String PATH = "/v1/apply";
+    }
+
+    /** The response to {@link Apply}. */
+    public record Invited(String name, InvitationToken token, Instant expires) {}
 
     /**
      * Asks whether the invitation is valid for this key, and changes nothing.
