@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpuMillis the most that one node may offer, like {@code memoryBytes}
  * @param challengeSeconds the mean time between the challenges of a node
  * @param probationChallenges how many challenges in a row a node must pass to leave probation
- * @param coreSpeed the work per second that counts as one core; 0 selects the built-in reference
+ * @param coreSpeed the VDF squarings per second that count as one core
  */
 public record OpenTerms(
         boolean open,
@@ -35,7 +35,7 @@ public record OpenTerms(
     public static final String KEY = "openTerms";
 
     public static final OpenTerms DEFAULT =
-            new OpenTerms(true, BigInteger.TEN.pow(19), 8, 4, 100, 100, 16_000, 64L << 30, 3600, 24, 0);
+            new OpenTerms(true, BigInteger.TEN.pow(19), 8, 4, 100, 100, 16_000, 64L << 30, 3600, 24, 100_000);
 
     private static final int MAX_NODES = 2000;
 
@@ -51,7 +51,7 @@ public record OpenTerms(
         require("the memory in bytes", memoryBytes, 256L << 20, 16L << 40);
         require("the challenge interval in seconds", challengeSeconds, 5, 86_400);
         require("the number of probation challenges", probationChallenges, 1, 1000);
-        require("the core speed", coreSpeed, 0, 1_000_000_000_000L);
+        require("the core speed", coreSpeed, 1000, 1_000_000);
     }
 
     /** Returns empty if the zone was never opened, or if its terms are damaged. */
