@@ -4,6 +4,7 @@ package net.statemesh.cli.prices;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.price.PriceErrors;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
@@ -23,7 +24,8 @@ public final class PriceCommands {
                 "prices",
                 "Show and set the prices of the zone and its nodes.",
                 CommandEntry.leaf("list", "Show the zone's price cap and the offers of nodes.", ListPrices::new),
-                CommandEntry.leaf("set", "Set the prices of a node, or the zone's cap.", SetPrices::new));
+                CommandEntry.leaf(
+                        "set", "Set the prices of a node or a tier, the zone's cap, or the holdback.", SetPrices::new));
     }
 
     /** Returns empty in a zone without billing, where users have no permission to read the list. */
@@ -37,6 +39,10 @@ public final class PriceCommands {
                         PriceErrors.NOT_BILLED,
                         "This zone has no prices, because billing is not enabled.",
                         "ask the zone administrator to enable billing"));
+    }
+
+    static TrustTier tierOf(JsonNode node) {
+        return TrustTier.ofNodeLabels(ApiObjects.texts(node.at("/metadata/labels")));
     }
 
     static Prices offerOf(JsonNode node) {

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.prices;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.TrustTier;
+import net.statemesh.api.price.HoldbackTerms;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.PriceErrors;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
@@ -27,7 +32,9 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  statemesh prices set --node node-1 cpu=0.003 memory=0.0004",
-            "  statemesh prices set --cap egress=0.02"
+            "  statemesh prices set --cap egress=0.02",
+            "  statemesh prices set --tier measured cpu=0.002",
+            "  statemesh prices set --holdback unvouched=100 vouched=0 time=12h"
         })
 final class SetPrices implements Callable<Integer> {
     static final class Scope {
@@ -40,6 +47,19 @@ final class SetPrices implements Callable<Integer> {
 
         @Option(names = "--cap", description = "Set the zone's cap, as the administrator.")
         boolean cap;
+
+        @Option(
+                names = "--tier",
+                paramLabel = "TIER",
+                description = "Set a lower cap for the tier probation, measured or vouched, as the administrator.")
+        @Nullable
+        String tier;
+
+        @Option(
+                names = "--holdback",
+                description =
+                        "Set the share of earnings that is held back, as the administrator. Instead of prices, give unvouched=PERCENT, vouched=PERCENT or time=TIME.")
+        boolean holdback;
     }
 
     private final Session session;
@@ -59,26 +79,69 @@ final class SetPrices implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Prices changes = Prices.parse("The price", String.join(" ", entries));
+        Prices changes = scope.holdback ? Prices.NONE : Prices.parse("The price", String.join(" ", entries));
         try (ApiClient api = session.api()) {
-            Prices cap = PriceCommands.require(api).cap();
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
-            if (scope.node == null) {
-                patch.putObject("data").put("cap", cap.with(changes).text());
-                api.mergePatch(PriceCommands.PATH, patch);
-                session.console().done("cap  " + cap.with(changes).text());
+            PriceList list = PriceCommands.require(api);
+            if (scope.node != null) {
+                setOffer(api, list, scope.node, changes);
+            } else if (scope.tier != null) {
+                setTier(api, list, scope.tier, changes);
+            } else if (scope.holdback) {
+                setHoldback(api, list);
             } else {
-                requireWithin(cap, changes);
-                String path = ApiPaths.node(scope.node);
-                Prices offer = PriceCommands.offerOf(api.get(path)).with(changes);
-                patch.withObject("/metadata/annotations").put(Prices.ANNOTATION, offer.text());
-                api.mergePatch(path, patch);
-                session.console()
-                        .done(scope.node + "  "
-                                + cap.min(offer.atLeastFloorOf(cap)).text());
+                String cap = list.cap().with(changes).text();
+                store(api, Map.of("cap", cap));
+                session.console().done("cap  " + cap);
             }
         }
         return 0;
+    }
+
+    private void setOffer(ApiClient api, PriceList list, String name, Prices changes) {
+        requireWithin(list.cap(), changes);
+        JsonNode node = api.get(ApiPaths.node(name));
+        Prices offer = PriceCommands.offerOf(node).with(changes);
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(Prices.ANNOTATION, offer.text());
+        api.mergePatch(ApiPaths.node(name), patch);
+        session.console()
+                .done(name + "  "
+                        + list.pricesOf(PriceCommands.tierOf(node), offer).text());
+    }
+
+    private void setTier(ApiClient api, PriceList list, String word, Prices changes) {
+        TrustTier tier = TrustTier.parse(word)
+                .orElseThrow(() -> new StateMeshException(
+                        PriceErrors.PRICE,
+                        "--tier '" + word + "' is not a trust tier.",
+                        List.of("accepted: probation, measured or vouched"),
+                        List.of("statemesh prices set --tier measured " + changes.text())));
+        requireWithin(list.cap(), changes);
+        store(
+                api,
+                Map.of(
+                        PriceList.keyOf(tier),
+                        list.tiers()
+                                .getOrDefault(tier, Prices.NONE)
+                                .with(changes)
+                                .text()));
+        session.console()
+                .done("tier/" + word + "  " + list.capOf(tier).with(changes).text());
+    }
+
+    private void setHoldback(ApiClient api, PriceList list) {
+        HoldbackTerms terms = list.holdback();
+        for (String entry : entries) {
+            terms = HoldbackEntries.with(terms, entry);
+        }
+        store(api, terms.data());
+        session.console().done(HoldbackEntries.sentence(terms));
+    }
+
+    private static void store(ApiClient api, Map<String, String> data) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        data.forEach(patch.putObject("data")::put);
+        api.mergePatch(PriceCommands.PATH, patch);
     }
 
     private static StateMeshException refused(Prices offer, Meter meter, String problem, String accepted) {

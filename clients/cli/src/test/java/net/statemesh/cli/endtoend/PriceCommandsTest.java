@@ -54,6 +54,21 @@ class PriceCommandsTest extends EndToEndFixture {
                 "json");
         assertThat(plan.err()).contains("at most $0.00105 per hour");
         assertThat(plan.out()).containsPattern("\"maxHourlyMicros\" ?: 1050");
+
+        assertThat(run("prices", "set", "--tier", "gold", "cpu=0.002").err()).contains("'gold' is not a trust tier");
+        assertThat(run("prices", "set", "--tier", "measured", "cpu=1").err()).contains("above the zone's cap");
+        assertThat(run("prices", "set", "--holdback", "time=25h").err()).contains("'time=25h' is not valid");
+        assertThat(run("prices", "set", "--holdback", "vouched=101").err()).contains("from 0 to 100");
+        assertThat(run("prices", "set", "--tier", "measured", "cpu=0.001").code())
+                .isZero();
+        assertThat(run("prices", "set", "--holdback", "vouched=10%", "time=2m").code())
+                .isZero();
+        var tiers = run("prices", "list");
+        assertThat(tiers.out())
+                .containsPattern("tier/measured +.0.001 +.0.0005")
+                .containsPattern(node + " +.0.002 ");
+        assertThat(tiers.err())
+                .contains("100% of the earnings of unvouched nodes and 10% of those of vouched nodes for 2m.");
     }
 
     private static String enableBilling() {

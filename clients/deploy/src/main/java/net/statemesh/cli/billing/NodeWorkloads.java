@@ -2,6 +2,7 @@
 package net.statemesh.cli.billing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.Comparator;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodeStanding;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
@@ -68,13 +71,15 @@ public record NodeWorkloads(String node, List<Entry> pods, long hourlyMicros) {
         String phase =
                 Optional.ofNullable(pod.getStatus()).map(PodStatus::getPhase).orElse("Pending");
         boolean pays = phase.equals("Running")
+                && NodeStanding.serves(Json.tolerant().convertValue(node, Node.class))
                 && !project.matches("(kube|statemesh)-.*")
                 && !project.equals(
                         node.at("/metadata/labels").path(Labels.NODE_PROJECT).asText());
         Reservation size = Reservation.of(pod);
         Prices offer = Prices.offeredBy(texts(node.at("/metadata/annotations")));
+        TrustTier tier = TrustTier.ofNodeLabels(texts(node.at("/metadata/labels")));
         long micros = prices.filter(_ -> pays)
-                .map(list -> list.cap().min(offer.atLeastFloorOf(list.cap())).hourlyMicros(size)
+                .map(list -> list.pricesOf(tier, offer).hourlyMicros(size)
                         * (PriceList.BASIS_POINTS - list.feeBasisPoints())
                         / PriceList.BASIS_POINTS)
                 .orElse(0L);

@@ -15,6 +15,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.PriceListReader;
 import net.statemesh.api.price.Prices;
@@ -109,17 +110,16 @@ public final class SchedulingController implements AutoCloseable {
         var _ = settings.first().thenRun(update);
     }
 
-    /** Polls the zone's price cap while any node has an offer, until the result is closed. */
+    /** Polls the zone's prices while any node has an offer or a tier, until the result is closed. */
     public Daemon followPrices(KubernetesClient client) {
         PriceListReader prices = new PriceListReader(client);
         return Daemon.start("price-cap", Set.of(), () -> {
             if (cache.nodes().getIndexer().list().stream()
-                    .anyMatch(node -> Metadata.annotations(node).containsKey(Prices.ANNOTATION))) {
-                Prices cap = prices.read(Instant.now().getEpochSecond())
-                        .map(PriceList::cap)
-                        .orElse(Prices.NONE);
+                    .anyMatch(node -> Metadata.annotations(node).containsKey(Prices.ANNOTATION)
+                            || TrustTier.of(node) != TrustTier.VOUCHED)) {
+                PriceList list = prices.read(Instant.now().getEpochSecond()).orElse(PriceList.NONE);
                 locked(() -> {
-                    if (core.usePriceCap(cap)) {
+                    if (core.usePrices(list)) {
                         putAllNodes();
                     }
                 });

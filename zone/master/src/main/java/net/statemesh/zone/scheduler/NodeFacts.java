@@ -22,7 +22,7 @@ import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.node.Seat;
-import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.PriceList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,14 +148,14 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node, Seat seat) {
-        return of(node, seat, false, Prices.NONE);
+        return of(node, seat, false, PriceList.NONE);
     }
 
-    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, Prices cap) {
-        return of(node, seat, allowUnisolated, cap, OperatorSettings.NONE);
+    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, PriceList prices) {
+        return of(node, seat, allowUnisolated, prices, OperatorSettings.NONE);
     }
 
-    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, Prices cap, OperatorSettings operator) {
+    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, PriceList prices, OperatorSettings operator) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -172,7 +172,7 @@ public record NodeFacts(
                 images(status),
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
-                Discount.of(Prices.offeredBy(ObjectMetadata.annotations(node)), cap),
+                Discount.of(node, prices),
                 RuntimeFeature.offeredBy(node),
                 operator);
     }

@@ -14,6 +14,7 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +32,17 @@ public final class SchedulingCore {
     private final Map<String, Waiting> waiting = new HashMap<>();
     private final Gangs gangs = new Gangs();
     private final Forecast forecast = new Forecast();
-    private Prices priceCap = Prices.NONE;
+    private PriceList priceList = PriceList.NONE;
 
     /** Sets the cap for the price offers that later calls of {@code putNode} pass, and returns whether it changed. */
     public boolean usePriceCap(Prices cap) {
-        boolean changed = !cap.equals(priceCap);
-        priceCap = cap;
+        return usePrices(new PriceList(cap, 0, priceList.periodSeconds()));
+    }
+
+    /** Does the same with the caps of the trust tiers. */
+    public boolean usePrices(PriceList prices) {
+        boolean changed = !prices.equals(priceList);
+        priceList = prices;
         return changed;
     }
 
@@ -50,11 +56,11 @@ public final class SchedulingCore {
 
     /** Updates a node. {@code allowUnisolated} lets nodes without network policy enforcement serve all projects. */
     public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
-        put(NodeFacts.of(node, seat, allowUnisolated, priceCap), nowMillis);
+        put(NodeFacts.of(node, seat, allowUnisolated, priceList), nowMillis);
     }
 
     public void putNode(Node node, Seat seat, boolean allowUnisolated, OperatorSettings operator, long nowMillis) {
-        put(NodeFacts.of(node, seat, allowUnisolated, priceCap, operator), nowMillis);
+        put(NodeFacts.of(node, seat, allowUnisolated, priceList, operator), nowMillis);
     }
 
     void put(NodeFacts node, long nowMillis) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.node.Isolation;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.Seat;
-import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.ProjectIsolation;
 import net.statemesh.zone.plan.project.PodIsolation;
@@ -104,7 +104,7 @@ class PodIsolationTest {
     void operatorWhoRequiresUserNamespacesGetsPodsOnlyWithSupport() {
         OperatorSettings strict = new OperatorSettings(Map.of("require-isolation", "user-namespace"));
         for (Node node : List.of(node("a", "6.1", "runc"), node("b", "6.8", "runc"))) {
-            core.put(NodeFacts.of(node, Seat.WITHOUT_ELECTIONS, false, Prices.NONE, strict), now);
+            core.put(NodeFacts.of(node, Seat.WITHOUT_ELECTIONS, false, PriceList.NONE, strict), now);
         }
         core.putNode(node("c", "6.1", "runc"), now);
 
