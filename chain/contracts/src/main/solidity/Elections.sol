@@ -134,6 +134,9 @@ abstract contract Elections is Towers, SystemCalled {
         if (verdict == Verdict.Candidate) {
             uint256 ticket = Lottery.ticket(tower.judgedHeight, round.tallest, _randomness, id);
             bool isIncumbent = round.previousEpoch != 0 && tower.electedAt == round.previousEpoch;
+            // An expired attestation still counts here, so that an outage of the control plane does not change the node set.
+            (uint32 expirySlot, bool isServing) = ATTESTATIONS.serviceOf(round.zone, tower.nodeKey);
+            if (expirySlot != 0 && !isServing) (ticket, isIncumbent) = (Lottery.demoted(ticket), false);
             Lottery.enter(towersV2().retained, _seats, ticket, isIncumbent, round.rules.maxNodes);
         }
         return verdict != Verdict.Jailed || uint256(tower.lastSlot) + round.rules.restSlots > round.time.judgedSlot;

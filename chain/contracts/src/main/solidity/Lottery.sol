@@ -13,6 +13,8 @@ library Lottery {
     /// @dev Every weight includes this fraction of the tallest tower's height, so a newcomer has a fifth of its weight at any age of the zone.
     uint256 private constant BASE_WEIGHT_QUOTIENT = 4;
     uint256 private constant FRACTION_BITS = 24;
+    /// @dev Chance changes a ticket by a factor of at most 2^30, and weights differ by less than 2^4.
+    uint256 private constant DEMOTION_BITS = 34;
 
     /// @notice A tower's weight divided by an exponentially distributed number, followed by its id in 64 bits. The greatest tickets win.
     function ticket(uint256 height, uint256 tallest, uint256 randomness, uint64 id) internal pure returns (uint256) {
@@ -25,6 +27,11 @@ library Lottery {
         }
         uint256 weight = height + tallest / BASE_WEIGHT_QUOTIENT;
         return (weight << 64) / ((64 << FRACTION_BITS) - _log2(uniform)) << 64 | id;
+    }
+
+    /// @notice A ticket that loses to those that are not demoted.
+    function demoted(uint256 entry) internal pure returns (uint256) {
+        return entry >> (64 + DEMOTION_BITS) << 64 | uint64(entry);
     }
 
     /// @notice Adds a candidate. The best incumbents are retained, and all other candidates compete for the remaining places.

@@ -2,18 +2,23 @@
 pragma solidity 0.8.37;
 
 import {Multicall} from "@openzeppelin/contracts/utils/Multicall.sol";
-import {Directory} from "./Directory.sol";
+import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
+import {Attestations} from "./Attestations.sol";
 import {Names} from "./Names.sol";
-import {Admission, Entry, Kind, TIME_TOWERS_ADDRESS, TowerAdmissions} from "./RegistryTypes.sol";
+import {Admission, BondAdmissions, Entry, Kind, TIME_TOWERS_ADDRESS, TowerAdmissions} from "./RegistryTypes.sol";
 import {SystemCalled} from "./SystemCalled.sol";
 
 /// @notice The registry of regions and zones, and of the nodes that each zone's owner has admitted. It holds no funds.
-contract Registry is Directory, TowerAdmissions, Multicall, SystemCalled {
+contract Registry is Attestations, TowerAdmissions, BondAdmissions, Multicall, SystemCalled {
+    using EnumerableSet for EnumerableSet.AddressSet;
+
     /// @dev A tower from version 1 has no name here. It counts as admitted until its key is revoked.
     struct Nodes {
         mapping(string node => address nodeKey) keyOf;
         mapping(address nodeKey => string node) nameOf;
         mapping(address nodeKey => bool) isRevoked;
+        mapping(address nodeKey => uint256) revocations;
+        EnumerableSet.AddressSet admitted;
     }
 
     mapping(string zone => Nodes) private _nodes;
@@ -49,6 +54,8 @@ contract Registry is Directory, TowerAdmissions, Multicall, SystemCalled {
         delete nodes.keyOf[nodes.nameOf[nodeKey]];
         delete nodes.nameOf[nodeKey];
         nodes.isRevoked[nodeKey] = true;
+        nodes.revocations[nodeKey]++;
+        nodes.admitted.remove(nodeKey);
         emit NodeRevoked(nodeKey, zone);
     }
 
@@ -93,6 +100,15 @@ contract Registry is Directory, TowerAdmissions, Multicall, SystemCalled {
         return _nodes[zone].keyOf[node];
     }
 
+    function membershipOf(string calldata zone, address nodeKey) external view returns (bool isAdmitted, uint256 revocations) {
+        return (bytes(_nodes[zone].nameOf[nodeKey]).length != 0, _nodes[zone].revocations[nodeKey]);
+    }
+
+    /// @notice The keys that were admitted under version 3 or later, and have not been revoked.
+    function admittedKeys(string calldata zone) external view returns (address[] memory) {
+        return _nodes[zone].admitted.values();
+    }
+
     function _admit(string memory zone, string memory node, address nodeKey) private {
         Names.check(node, Names.MAX_NODE_LETTERS);
         if (nodeKey == address(0)) revert ZeroNodeKey();
@@ -104,6 +120,7 @@ contract Registry is Directory, TowerAdmissions, Multicall, SystemCalled {
         nodes.keyOf[node] = nodeKey;
         nodes.nameOf[nodeKey] = node;
         delete nodes.isRevoked[nodeKey];
+        nodes.admitted.add(nodeKey);
         emit NodeAdmitted(nodeKey, zone, node);
     }
 }

@@ -46,3 +46,18 @@ interface TowerAdmissions {
     function enroll(string calldata zone, string calldata node, address nodeKey, address operator) external returns (bool isFounding);
     function standingOf(string calldata zone, address nodeKey) external view returns (Admission);
 }
+
+/// @notice The attestations that TimeTowers reads from the registry.
+interface TowerAttestations {
+    function serviceOf(string calldata zone, address nodeKey) external view returns (uint32 expirySlot, bool isServing);
+}
+
+/// @notice The part of the registry that Bonds calls.
+interface BondAdmissions {
+    function membershipOf(string calldata zone, address nodeKey) external view returns (bool isAdmitted, uint256 revocations);
+}
+
+/// @notice The first field of the clock of TimeTowers.
+interface SlotClock {
+    function clock() external view returns (uint32 slot);
+}

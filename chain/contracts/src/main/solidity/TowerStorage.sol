@@ -28,6 +28,8 @@ struct TowersV2 {
     Heap.Uint256Heap retained;
     /// @dev The greatest height so far in that zone.
     uint32 tallestSoFar;
+    /// @dev Since version 3: the gas costs of unrewarded proofs, which later rewards refund to the operator.
+    mapping(uint64 id => uint256) unrefundedWei;
 }
 
 function towersV2() pure returns (TowersV2 storage state) {

@@ -7,7 +7,7 @@ import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Names} from "./Names.sol";
 import {Outages} from "./Outages.sol";
-import {Admission, REGISTRY_ADDRESS, TowerAdmissions} from "./RegistryTypes.sol";
+import {Admission, REGISTRY_ADDRESS, TowerAdmissions, TowerAttestations} from "./RegistryTypes.sol";
 import {TowerProofs} from "./TowerProofs.sol";
 import {Holding, towersV2} from "./TowerStorage.sol";
 import {Clock, Election, Rules, Tower} from "./TowerTypes.sol";
@@ -15,6 +15,7 @@ import {Clock, Election, Rules, Tower} from "./TowerTypes.sol";
 /// @notice Lets operators register towers, submit proofs and deregister.
 abstract contract Towers is ReentrancyGuardTransient {
     TowerAdmissions internal constant REGISTRY = TowerAdmissions(REGISTRY_ADDRESS);
+    TowerAttestations internal constant ATTESTATIONS = TowerAttestations(REGISTRY_ADDRESS);
     /// @dev The part of a proof's cost that the contract cannot measure: the transaction, its data, the payments and a small tip.
     uint256 private constant UNMEASURED_GAS = 100_000;
 
@@ -95,7 +96,7 @@ abstract contract Towers is ReentrancyGuardTransient {
         emit TowerRegistered(msg.sender, nodeKey, zone, node);
     }
 
-    /// @notice Adds a proof to the sender's tower for its earliest open slot, and pays the reward.
+    /// @notice Adds a proof to the sender's tower for its earliest open slot, and pays the reward if the zone attests the node's service.
     /// @param candidate together with b, identifies the input form that TowerProofs derives from the tip
     function submit(uint32 height, bytes32 tip, uint16 candidate, uint256 b, bytes calldata proof) external nonReentrant {
         uint256 gasAtStart = gasleft();
@@ -161,7 +162,8 @@ abstract contract Towers is ReentrancyGuardTransient {
         tower.height++;
         if (!tower.listed) _list(_idOf[msg.sender], tower);
         Outages.recordProof(towersV2().silence[tower.zone], slot);
-        reward = Math.min(clock.reward, address(this).balance - towersV2().bondedWei);
+        (uint32 expirySlot, bool isServing) = ATTESTATIONS.serviceOf(tower.zone, tower.nodeKey);
+        if (isServing && clock.slot < expirySlot) reward = Math.min(clock.reward, address(this).balance - towersV2().bondedWei);
         tower.earned += reward;
         emit ProofAccepted(msg.sender, tower.height, slot, reward);
     }
@@ -169,7 +171,9 @@ abstract contract Towers is ReentrancyGuardTransient {
     /// @dev The operator is refunded its gas first, so that it keeps the minimum balance. The owner earns only once the bond is complete.
     function _distribute(uint256 reward, uint256 gasCost) private {
         Holding storage holding = _holding(msg.sender);
-        uint256 refund = Math.min(reward, gasCost);
+        uint256 unrefunded = towersV2().unrefundedWei[_idOf[msg.sender]];
+        uint256 refund = Math.min(reward, gasCost + unrefunded);
+        if (reward == 0 || unrefunded != 0) towersV2().unrefundedWei[_idOf[msg.sender]] = gasCost + unrefunded - refund;
         uint256 withheld = Math.min(reward - refund, _rules.minBalance - holding.bond);
         if (withheld != 0) {
             holding.bond += withheld;

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.contracts.Attestation;
+import net.statemesh.contracts.BondViews;
 import net.statemesh.contracts.ContractsV2;
+import net.statemesh.contracts.ContractsV3;
 import net.statemesh.contracts.RegistryViews;
 import net.statemesh.contracts.StakeViews;
 import net.statemesh.contracts.SystemContract;
@@ -108,6 +111,34 @@ public record ChainState(
     /** Requires {@link #hasRegistry}. */
     public StakeViews stakes() {
         return new StakeViews(input -> call(Address.ZERO, ContractsV2.STAKING, Word.ZERO, input));
+    }
+
+    /** Returns whether version 3 of the system contracts is installed, which has application bonds and service attestations. */
+    public boolean hasBonds() {
+        return nonce(ContractsV3.BONDS.address()) > 0;
+    }
+
+    public ChainState requireBonds() {
+        if (!hasBonds()) {
+            throw new StateMeshException(
+                    ChainClientErrors.NOT_UPGRADED,
+                    "The chain at '" + node.url()
+                            + "' does not run protocol version 3 yet, which bonds and attestations need.",
+                    List.of(
+                            "it upgrades at the end of an epoch, once validators with two thirds of the stake run this release"),
+                    List.of("statemesh chain status"));
+        }
+        return this;
+    }
+
+    /** Requires {@link #hasBonds}. */
+    public BondViews bonds() {
+        return new BondViews(input -> call(Address.ZERO, ContractsV3.BONDS, Word.ZERO, input));
+    }
+
+    /** Returns empty before protocol version 3, when rewards need no attestation. */
+    public Optional<Attestation> attestationOf(String zone) {
+        return hasBonds() ? Optional.of(registry().attestationOf(zone)) : Optional.empty();
     }
 
     private Bytes call(Address sender, SystemContract contract, Word valueWei, Bytes input) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.contracts.ContractsV2;
+import net.statemesh.contracts.ContractsV3;
 import net.statemesh.evm.type.Bytes;
 
 /** Turns a JSON-RPC error into one for users. The errors of the system contracts are decoded, and come with a remedy. */
@@ -39,6 +39,8 @@ final class Refusals {
             Map.entry("RangeOverlaps", "choose a range that is not in use; the index counts your ranges from 0"),
             Map.entry("BadName", "use only a-z, 0-9, hyphens and dots"),
             Map.entry("BadEndpoint", "use printable ASCII characters without spaces"),
+            Map.entry("BondOfAnotherPayer", "use the key of the account that locked the bond"),
+            Map.entry("BondHeld", "leave the zone first, or give notice and wait until the notice period has ended"),
             Map.entry("NoTower", "statemesh towers -o wide"));
 
     private Refusals() {}
@@ -61,7 +63,7 @@ final class Refusals {
         }
         try {
             Bytes output = Bytes.ofHex(data);
-            return ContractsV2.contracts(true).stream()
+            return ContractsV3.contracts(true).stream()
                     .flatMap(contract -> contract.explain(output).stream())
                     .findFirst()
                     .map(text -> text.replaceAll("\\P{Print}", "?"));

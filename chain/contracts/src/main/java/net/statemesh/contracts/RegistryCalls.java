@@ -10,11 +10,11 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 
 /**
- * Encodes calls that change {@link ContractsV2#REGISTRY}. The contract validates them, and
+ * Encodes calls that change {@link ContractsV3#REGISTRY}. The contract validates them, and
  * {@code docs/chain/registry.md} says who may send which.
  */
 public final class RegistryCalls {
-    static final Abi ABI = new Abi(ContractsV2.REGISTRY);
+    static final Abi ABI = new Abi(ContractsV3.REGISTRY);
 
     private RegistryCalls() {}
 
@@ -71,9 +71,19 @@ public final class RegistryCalls {
         return ABI.call("revoke", zone, nodeKey);
     }
 
+    /** Changes the node keys that are in service, and renews the attestation. A delegate sends it directly to the registry. */
+    public static Bytes attest(String zone, List<Address> added, List<Address> removed) {
+        return ABI.call("attest", zone, added, removed);
+    }
+
+    /** Lets one more account attest, which receives the call's value. */
+    public static Bytes appointAttester(String zone, Address attester) {
+        return ABI.call("appointAttester", zone, attester);
+    }
+
     /** Returns the zone whose owner must send this call, or empty if the call needs another role. */
     public static Optional<String> ownedZone(Bytes call) {
-        Stream<AbiValues> ofNodes = Stream.of("admit", "revoke")
+        Stream<AbiValues> ofNodes = Stream.of("admit", "revoke", "appointAttester")
                 .flatMap(name -> ABI.arguments(name, call).stream())
                 .map(arguments -> arguments.get("zone"));
         Stream<AbiValues> ofEntries = Stream.of("setEndpoints", "offerOwnership")

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import net.statemesh.contracts.RegistryEntry.Kind;
 import net.statemesh.contracts.RegistryEntry.Range;
 import net.statemesh.evm.type.Address;
@@ -58,6 +59,28 @@ public final class RegistryViews {
     /** The key that is admitted under this name. Towers from version 1 of the contracts are admitted without one. */
     public Optional<Address> nodeKeyOf(String zone, String node) {
         return Optional.of(view("nodeKeyOf", zone, node).only().asAddress()).filter(key -> !key.equals(Address.ZERO));
+    }
+
+    /** This needs version 3 of the contract, and omits the keys that were admitted before it. */
+    public List<Address> admittedKeys(String zone) {
+        return view("admittedKeys", zone)
+                .only()
+                .items()
+                .map(AbiValues::asAddress)
+                .toList();
+    }
+
+    /** This needs version 3 of the contract. */
+    public Attestation attestationOf(String zone) {
+        AbiValues out = view("attestationOf", zone);
+        return new Attestation(
+                out.get("expirySlot").asLong(),
+                out.get("serving").items().map(AbiValues::asAddress).collect(Collectors.toSet()));
+    }
+
+    /** This needs version 3 of the contract. */
+    public boolean mayAttest(String zone, Address account) {
+        return view("mayAttest", zone, account).only().asBoolean();
     }
 
     private AbiValues view(String function, Object... arguments) {

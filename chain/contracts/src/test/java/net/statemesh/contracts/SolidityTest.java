@@ -26,8 +26,9 @@ class SolidityTest {
                 "v1/Faucet.json",
                 "v1/Multicall.json",
                 "v2/Staking.json",
-                "v2/TimeTowers.json",
-                "v2/Registry.json",
+                "v3/TimeTowers.json",
+                "v3/Registry.json",
+                "v3/Bonds.json",
                 "ZoneDelegation.json")) {
             assertThat(Files.readString(ROOM.resolve("src/main/resources/net/statemesh/contracts")
                             .resolve(contract)))
