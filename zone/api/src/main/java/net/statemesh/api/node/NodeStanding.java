@@ -17,6 +17,7 @@ import net.statemesh.machine.Json;
  * @param passRate the share of challenges, from 0 to 1, that the node passed; recent ones count more
  * @param slowness how slowly the node responds to challenges and probes, from 0 (promptly) to 1
  * @param challenges the latest results, of which the newest is last
+ * @param streak how many challenges in a row the node has passed
  */
 public record NodeStanding(
         Capacity proven,
@@ -24,11 +25,21 @@ public record NodeStanding(
         double availability,
         double passRate,
         double slowness,
-        List<Result> challenges) {
+        List<Result> challenges,
+        int streak) {
     public static final String ANNOTATION = NodeGrant.ANNOTATION_PREFIX + "standing";
 
-    /** The namespace of challenge pods. They are not billed, and a customer's pod may take the capacity that they use. */
+    /** The namespace of challenge pods. They are not billed, and the scheduler ignores them. */
     public static final String CHALLENGE_NAMESPACE = "statemesh-challenges";
+
+    /**
+     * The scheduler keeps this much CPU free on each unvouched node. A challenge pod requests nothing else, so it never
+     * makes the kubelet reject a customer's pod.
+     */
+    public static final long CHALLENGE_CPU_MILLIS = 50;
+
+    /** The scheduler also keeps this much memory free, so that a challenge can start on a full node. */
+    public static final long CHALLENGE_MEMORY_BYTES = 128L << 20;
 
     /** The standing of a node that the zone has not observed yet. */
     public static final NodeStanding NEW = new NodeStanding(Capacity.NONE, "", 1, 1, 0, List.of());
@@ -45,6 +56,16 @@ public record NodeStanding(
         Objects.requireNonNull(proven);
         Objects.requireNonNull(failure);
         challenges = List.copyOf(challenges);
+    }
+
+    public NodeStanding(
+            Capacity proven,
+            String failure,
+            double availability,
+            double passRate,
+            double slowness,
+            List<Result> challenges) {
+        this(proven, failure, availability, passRate, slowness, challenges, 0);
     }
 
     /** A missing or damaged annotation proves nothing. */
@@ -75,6 +96,14 @@ public record NodeStanding(
     /** Returns a score from 0 to 1. */
     public double reputation() {
         return availability * passRate;
+    }
+
+    public NodeStanding withGrant(Capacity capacity, String cause) {
+        return new NodeStanding(capacity, cause, availability, passRate, slowness, challenges, streak);
+    }
+
+    public NodeStanding withObserved(double newAvailability, double newSlowness) {
+        return new NodeStanding(proven, failure, newAvailability, passRate, newSlowness, challenges, streak);
     }
 
     public String text() {
