@@ -5,7 +5,8 @@ import java.util.List;
 
 /** The service images that a zone can provide. */
 final class ServiceRecipes {
-    static final List<ServiceRecipe> ALL = List.of(new ObjectsRecipe(), new FilesRecipe(), new BuilderRecipe());
+    static final List<ServiceRecipe> ALL =
+            List.of(new ObjectsRecipe(), new FilesRecipe(), new BuilderRecipe(), new ProverRecipe());
 
     private ServiceRecipes() {}
 }
