@@ -109,6 +109,25 @@ export interface Tower {
   earnedWei: bigint;
 }
 
+export interface NodeSize {
+  cpuMillis: number;
+  memoryBytes: number;
+}
+
+export interface Reputation {
+  name: string;
+  tier: string;
+  ready: boolean;
+  observed: boolean;
+  failing: boolean;
+  failure: string;
+  offered: NodeSize;
+  proven: NodeSize & { diskBytes: number; bitsPerSecond: number };
+  availability: number;
+  passRate: number;
+  challenges: { epochSecond: number; passed: boolean; asked: NodeSize; proved: NodeSize; message: string }[];
+}
+
 export interface Election {
   epoch: number;
   time: string;

@@ -16,6 +16,7 @@ import { Earnings } from "../pages/money/Earnings";
 import { WalletPage } from "../pages/money/WalletPage";
 import { BlockPage, Blocks, TransactionPage } from "../pages/network/Chain";
 import { NodePage, Nodes } from "../pages/network/Nodes";
+import { Challenges, Reputations } from "../pages/network/Reputation";
 import { Zones } from "../pages/network/Zones";
 import { Audit } from "../pages/projects/Audit";
 import { Members } from "../pages/projects/Members";
@@ -39,6 +40,7 @@ export function Routes({ place, zone, session, projects }: Props) {
   const [section = "projects", first, second] = place.path;
   if (section === "zones") return <Zones />;
   if (section === "nodes") return first ? <NodePage name={first} zone={zone} session={session} /> : <Nodes zone={zone} session={session} />;
+  if (section === "reputation") return first ? <Challenges name={first} /> : <Reputations />;
   if (section === "earnings") return <Earnings zone={zone} owner={first ?? session?.wallet ?? undefined} />;
   if (section === "chain" && first === "blocks" && second) return <BlockPage id={second} />;
   if (section === "chain" && first === "transactions" && second) return <TransactionPage hash={second} />;

@@ -31,6 +31,7 @@ const PERSONAL: Entry[] = [
 const NETWORK: Entry[] = [
   ["zones", "Zones and prices"],
   ["nodes", "Nodes"],
+  ["reputation", "Reputation"],
   ["earnings", "Earnings"],
   ["chain", "Chain"],
 ];

@@ -12,6 +12,7 @@ const PATHS = {
   projects: "M4 4h7v7H4zM13 4h7v7h-7zM4 13h7v7H4zM13 13h7v7h-7z",
   wallet: "M3 7h18v13H3V6l14-3v4M16 13.5h1",
   nodes: "M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.5M8 16.5h.5",
+  reputation: "M12 3 5 6v6c0 4 3 7 7 9 4-2 7-5 7-9V6zM9 12l2 2 4-4",
   earnings: "m3 17 6-6 4 4 8-8M15 7h6v6",
   zones: "M12 21s7-6 7-11a7 7 0 0 0-14 0c0 5 7 11 7 11zM12 8a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
   chain: "M3 9h6v6H3zM15 9h6v6h-6zM9 12h6",

@@ -11,10 +11,10 @@ import { useStore } from "./hooks";
 import { Icon } from "./Icon";
 
 const TONES = {
-  good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded",
+  good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded Passed",
   busy: "Deploying Pending Starting Stopping RollingOut Certifying Importing Filling Deleting Terminating New FundsArrived",
   warn: "Warning Degraded NotReady Waiting FundsLow PausePending Outranked NoFunds Cordoned TooFewProofs BalanceTooLow RolledBack",
-  bad: "Failed CrashLooping Unavailable Suspended OutOfFunds SpendLimitReached Jailed Offline Refused Reverted",
+  bad: "Failed CrashLooping Unavailable Suspended OutOfFunds SpendLimitReached Jailed Offline Refused Reverted Failing",
 };
 
 /** A state as a coloured word. An object that the zone has not looked at yet is pending. */

@@ -58,6 +58,26 @@ test("the dialog that changes a member's role starts with the current one", asyn
   });
 });
 
+test("the reputation pages compare the offer with the proof, and say why a node is failing", async () => {
+  const pages = () => import("../../../main/web/pages/network/Reputation");
+  const offered = { cpuMillis: 8000, memoryBytes: 2 ** 33 };
+  const proven = { cpuMillis: 2000, memoryBytes: 2 ** 33, diskBytes: 0, bitsPerSecond: 0 };
+  const challenges = [{ epochSecond: 1, passed: false, asked: offered, proved: proven, message: "slow" }];
+  const rates = { observed: true, availability: 0.99999, passRate: 0.5 };
+  const node = { name: "n1", tier: "probation", failing: true, failure: "too little CPU", offered, proven, challenges, ...rates };
+  const responses = { "/api/market/reputation": { nodes: [node], total: 1 }, "/api/market/reputation/n1": node };
+  await withPage(
+    async () => h((await pages()).Reputations, {}),
+    responses,
+    (root) => match(root.textContent ?? "", "n1ProbationFailing8 vCPU, 8 GiB2 vCPU, 8 GiB50%99.99%"),
+  );
+  await withPage(
+    async () => h((await pages()).Challenges, { name: "n1" }),
+    responses,
+    (root) => match(root.textContent ?? "", /too little CPU.*Failed8 vCPU, 8 GiB2 vCPU, 8 GiBslow/),
+  );
+});
+
 test("a node's workloads show what each pod earns", async () => {
   const load = async () => h((await import("../../../main/web/pages/network/Workloads")).Workloads, { node: "node-1" });
   const pod = { project: "shop", name: "web", phase: "Running", images: ["web:1"], cpuMillis: 500, memoryMib: 64, hourlyMicros: 3600 };

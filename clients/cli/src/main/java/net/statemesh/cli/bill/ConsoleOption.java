@@ -5,23 +5,25 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.access.ConsoleClient;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Mixin: lets a wallet's holder reach the billing service without a login. */
-final class ConsoleOption {
+/** Mixin: reaches the public services of a zone without a login. */
+public final class ConsoleOption {
     @Option(
             names = "--console",
             paramLabel = "URL",
-            description = "Address of the zone's console. With it, the wallet's key needs no login.")
+            description = "Address of the zone's console. With it, the command needs no login.")
     private @Nullable URI console;
 
     @Option(
@@ -36,19 +38,26 @@ final class ConsoleOption {
 
     /** The caller must close the result. */
     BillingApi open(Session session) {
+        return client().map(client -> new BillingApi(
+                        client.url().resolve(ConsoleNames.BILLING_PATH).toString(),
+                        new Kubeconfig(
+                                client.url(), "anonymous", client.authorityPem().orElse(null), null, null, null)))
+                .orElseGet(() -> ofLogin(session));
+    }
+
+    /** Returns empty without {@code --console}. */
+    public Optional<ConsoleClient> client() {
         URI url = console;
         if (url == null) {
             if (authority != null) {
                 throw new StateMeshException(CliErrors.USAGE, "--ca needs --console URL.");
             }
-            return ofLogin(session);
+            return Optional.empty();
         }
         if (!"https".equals(url.getScheme()) || url.getHost() == null) {
             throw BillingErrors.invalid("--console", url.toString(), "a URL such as https://console.example.com");
         }
-        return new BillingApi(
-                url.resolve(ConsoleNames.BILLING_PATH).toString(),
-                new Kubeconfig(url, "anonymous", authorityPem(), null, null, null));
+        return Optional.of(new ConsoleClient(url, Optional.ofNullable(authorityPem())));
     }
 
     static BillingApi ofLogin(Session session) {

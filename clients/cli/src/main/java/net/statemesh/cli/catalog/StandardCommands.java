@@ -50,6 +50,7 @@ import net.statemesh.cli.nodes.Drain;
 import net.statemesh.cli.nodes.ListNodes;
 import net.statemesh.cli.nodes.NodeHistory;
 import net.statemesh.cli.nodes.NodeInfo;
+import net.statemesh.cli.nodes.ShowReputation;
 import net.statemesh.cli.nodes.Uncordon;
 import net.statemesh.cli.prices.PriceCommands;
 import net.statemesh.cli.projects.CreateProject;
@@ -135,6 +136,7 @@ public final class StandardCommands implements CommandCatalog {
             leaf("info", "Show the class, capabilities, conditions and replicas of a node.", NodeInfo::new),
             leaf("history", "Show the events of a node from the last 30 days.", NodeHistory::new),
             leaf("status", "Show whether the chain has elected a node, and if not, why.", TowerStatus::new),
+            leaf("reputation", "Show the trust tier, proven capacity and availability of nodes.", ShowReputation::new),
             WalletCommands.nodeEarnings(),
             leaf("cordon", "Mark a node unschedulable. Running replicas stay.", Cordon::new),
             leaf("uncordon", "Mark a node schedulable again.", Uncordon::new),

@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.NodeReputation;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.TowerRegistry;
@@ -116,12 +118,24 @@ public record OperatorMachine(Path settings, Path towerFolder) {
         }
     }
 
-    private ApiClient api() {
+    /** Reads this machine's own Node. Only root can do this. */
+    public NodeReputation reputation() {
+        try (ApiClient api = api()) {
+            return NodeReputation.of(node(api));
+        }
+    }
+
+    JsonNode node(ApiClient api) {
+        return api.get(ApiPaths.node(
+                Json.read(membership(), JsonNode.class).path("node").asText()));
+    }
+
+    ApiClient api() {
         Path kubeconfig = enrollment().resolve("kubeconfig");
         if (!Files.isReadable(kubeconfig)) {
             throw new StateMeshException(
                     CliErrors.NO_ZONE,
-                    "Only root can look up the zone's billing service on this machine.",
+                    "Only root can query the zone on this machine.",
                     List.of(kubeconfig + " cannot be read"),
                     List.of("run the command with sudo"));
         }

@@ -4,8 +4,10 @@ package net.statemesh.cli.chain;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.node.NodeReputation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.client.Amounts;
@@ -21,6 +23,8 @@ public final class TowerStatus extends TowerVerb {
     /** One command shows towers of one zone in one state, so the draw is simulated once. */
     private @Nullable Map<Address, Double> oddsByOperator;
 
+    private @Nullable Map<String, NodeReputation> nodesByKey;
+
     public TowerStatus(Session session) {
         super(session);
     }
@@ -33,6 +37,7 @@ public final class TowerStatus extends TowerVerb {
                 .put("balanceWei", balanceWei(view).toString())
                 .put("nextChance", nextChance(view).toString());
         odds(view, isAdmitted).ifPresent(odds -> document.put("electionProbability", odds));
+        reputation(view).ifPresent(node -> document.put("tier", node.tier()).put("failure", node.failure()));
         return document;
     }
 
@@ -41,6 +46,16 @@ public final class TowerStatus extends TowerVerb {
         Tower tower = view.tower();
         facts.say("Node", tower.node() + " in zone " + tower.zone());
         facts.say("State", view.state() + " · " + view.standing().why());
+        reputation(view).ifPresent(node -> {
+            facts.say("Tier", node.tier());
+            if (node.failing()) {
+                facts.say("Failing", node.failure());
+                facts.say(
+                        "To do",
+                        "its earnings are withheld until it proves its offer: statemesh node reputation "
+                                + node.name());
+            }
+        });
         facts.say("Tower", "height " + tower.height() + " · proofs: " + view.growth());
         facts.say(
                 "Epoch",
@@ -75,6 +90,14 @@ public final class TowerStatus extends TowerVerb {
         if (!view.isElected()) {
             facts.say("Next chance", "in " + view.until(nextChance(view)) + ", with a proof in every slot from now on");
         }
+    }
+
+    private Optional<NodeReputation> reputation(TowerView view) {
+        if (nodesByKey == null) {
+            nodesByKey = TowerNodes.read(session);
+        }
+        return Optional.ofNullable(
+                nodesByKey.get(view.tower().nodeKey().toString().toLowerCase(Locale.ROOT)));
     }
 
     /** Empty on a chain that has not been upgraded, which elects strictly by height. */

@@ -36,6 +36,7 @@ public final class ListNodes implements Callable<Integer> {
                     .toList();
             listing(Instant.now())
                     .print(nodes, output.format(), session.console(), "No nodes have joined the zone yet.");
+            nodes.forEach(node -> ReputationTables.failure(node.reputation()).ifPresent(session.console()::progress));
         }
         return 0;
     }
@@ -49,6 +50,7 @@ public final class ListNodes implements Callable<Integer> {
                         Column.of("CPU", node -> node.allocatable("cpu")),
                         Column.of("MEMORY", node -> Sizes.binary(node.allocatable("memory"))),
                         Column.of("ADDRESS", NodeView::address),
+                        Column.of("TIER", node -> ReputationTables.tier(node.reputation())),
                         Column.wide("OPERATOR", node -> node.label(Labels.OPERATOR)),
                         Column.wide("KERNEL", node -> node.info("kernelVersion")),
                         Column.wide("OS", node -> node.info("osImage")),

@@ -7,6 +7,7 @@ import net.statemesh.api.ApiWord;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.node.NodeReputation;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
 import net.statemesh.machine.Json;
@@ -46,6 +47,10 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
     String label(String label) {
         String value = object.at("/metadata/labels").path(label).asText("");
         return value.isEmpty() ? "-" : value;
+    }
+
+    NodeReputation reputation() {
+        return NodeReputation.of(object);
     }
 
     String nodeClass() {
@@ -99,6 +104,8 @@ record NodeView(String name, JsonNode object, NodeLife life, NodeUse use) {
         document.put("life", ApiWord.of(life))
                 .put("use", ApiWord.of(use.stage()))
                 .put("seat", ApiWord.of(seat()));
+        NodeReputation reputation = reputation();
+        document.put("tier", reputation.tier()).put("failure", reputation.failure());
         return document.put("created", created());
     }
 }

@@ -43,6 +43,7 @@ public final class Market {
     private final Towers towers;
     private final Wallets wallets;
     private final Transfers transfers;
+    private final Reputations reputations;
     private final Recent zones;
     private final Recent election;
     private final Recent blocks;
@@ -54,6 +55,7 @@ public final class Market {
         towers = new Towers(chain);
         wallets = new Wallets(chain);
         transfers = new Transfers(chain);
+        reputations = new Reputations(sources);
         zones = new Recent(Duration.ofSeconds(10), new Zones(chain)::all);
         election = new Recent(Duration.ofSeconds(2), towers::all);
         blocks = new Recent(Duration.ofSeconds(1), explorer::latest);
@@ -69,6 +71,8 @@ public final class Market {
             case "GET towers" -> limited(reads, election);
             case "GET blocks" -> limited(reads, blocks);
             case "GET bridge" -> limited(reads, bridge);
+            case "GET reputation" -> limited(reads, reputations::all);
+            case "GET reputation/ID" -> limited(reads, () -> reputations.of(id));
             case "GET towers/ID" -> limited(reads, () -> towers.growth(Fields.address("operator", id)));
             case "GET blocks/ID" -> limited(reads, () -> explorer.block(id));
             case "GET transactions/ID" -> limited(reads, () -> explorer.transaction(Fields.hash("transaction", id)));

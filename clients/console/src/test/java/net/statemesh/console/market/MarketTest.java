@@ -20,7 +20,9 @@ class MarketTest implements Market.Sources {
     private static final String WALLET = "0x" + "ab".repeat(20);
     private static final Map<String, String> OBJECTS = Map.of("/api/v1/nodes", """
             {"items": [{"metadata": {"name": "node-1"}, "spec": {},
-              "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
+              "status": {"allocatable": {"cpu": "4", "memory": "8Gi"}, "conditions": [{"type": "Ready", "status": "True"}]}},
+              {"metadata": {"name": "joined", "labels": {"statemesh.net/node-key": "0x01", "statemesh.net/trust": "probation"},
+                "annotations": {"grant.statemesh.net/address": "10.1.2.3", "grant.statemesh.net/cpu": "1500m"}}, "spec": {}, "status": {}}]}
             """, "/api/v1/pods", """
             {"items": [{"metadata": {"name": "secret-name", "namespace": "secret-project"}, "status": {"phase": "Running"},
               "spec": {"nodeName": "node-1", "containers": [{"name": "web", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}]}}]}
@@ -37,6 +39,18 @@ class MarketTest implements Market.Sources {
         assertThat(zones.toString()).doesNotContain("secret", "node-1");
         assertThat(get("/zones")).isSameAs(zones);
         assertThat(reads).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void reputationIsPublicOnlyForJoinedNodesAndHasNoAddress() {
+        JsonNode list = get("/reputation");
+
+        assertThat(list.path("total").asInt()).isEqualTo(1);
+        assertThat(list.at("/nodes/0/tier").asText()).isEqualTo("probation");
+        assertThat(list.toString()).doesNotContain("10.1.2.3", "node-1");
+        assertThat(get("/reputation/joined").at("/offered/cpuMillis").asLong()).isEqualTo(1500);
+        assertThatThrownBy(() -> get("/reputation/node-1")).hasMessageContaining("publishes no reputation");
+        assertThat(reads).hasSize(1);
     }
 
     @Test
