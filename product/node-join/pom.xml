@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>capacity</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>

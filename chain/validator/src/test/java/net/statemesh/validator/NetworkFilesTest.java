@@ -92,10 +92,11 @@ class NetworkFilesTest {
     @Test
     void peersAndBillingTermsAreOptionalAndOutlastARecovery() {
         NetworkAccess access = new NetworkAccess(
-                List.of("a".repeat(64) + "@validator.example:5050"),
-                new NetworkAccess.Billing(FOUNDERS.getFirst(), FOUNDERS.getLast(), 60, 1));
+                        List.of("a".repeat(64) + "@validator.example:5050"),
+                        new NetworkAccess.Billing(FOUNDERS.getFirst(), FOUNDERS.getLast(), 60, 1))
+                .withRpc(List.of("https://rpc.example"));
         NetworkFiles.write(file, NETWORK);
-        assertThat(file).content().doesNotContain("peers", "billing");
+        assertThat(file).content().doesNotContain("peers", "billing", "rpc");
         assertThat(NetworkFile.readAccess(file)).isEqualTo(NetworkAccess.NONE);
 
         NetworkFiles.write(file, NETWORK, access);

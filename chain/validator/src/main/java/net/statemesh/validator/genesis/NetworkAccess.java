@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param peers bootstrap nodes as {@code ID@HOST:PORT}
  * @param billing null until the network has a stablecoin
+ * @param rpc public JSON-RPC URLs, which a joining node trusts instead of verifying the chain itself
  */
-public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
+public record NetworkAccess(List<String> peers, @Nullable Billing billing, List<String> rpc) {
     public static final NetworkAccess NONE = new NetworkAccess(List.of(), null);
-    static final List<String> FIELDS = List.of("peers", "billing");
+    static final List<String> FIELDS = List.of("peers", "billing", "rpc");
     private static final int MAX_PEERS = 32;
+    private static final int MAX_URLS = 8;
 
     /** The terms with which a new zone opens its pot. */
     public record Billing(Address stablecoin, Address arbiter, long disputeSeconds, long bondMicros) {
@@ -40,7 +42,16 @@ public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
         }
     }
 
+    public NetworkAccess(List<String> peers, @Nullable Billing billing) {
+        this(peers, billing, List.of());
+    }
+
     public NetworkAccess {
+        rpc = List.copyOf(rpc);
+        if (rpc.size() > MAX_URLS || !rpc.stream().allMatch(url -> url.matches("https?://[!-~]+"))) {
+            throw new IllegalArgumentException(
+                    "rpc is " + rpc + "; at most " + MAX_URLS + " URLs with https:// or http:// are accepted");
+        }
         if (peers.size() > MAX_PEERS) {
             throw new IllegalArgumentException(
                     "peers has " + peers.size() + " entries; at most " + MAX_PEERS + " are accepted");
@@ -55,6 +66,10 @@ public record NetworkAccess(List<String> peers, @Nullable Billing billing) {
                         "'" + peer + "' has a wildcard address; use one that other machines can reach");
             }
         }
+    }
+
+    public NetworkAccess withRpc(List<String> urls) {
+        return new NetworkAccess(peers, billing, urls);
     }
 
     /** Returns the peers of both lists. A node that is in both gets its newer address. */

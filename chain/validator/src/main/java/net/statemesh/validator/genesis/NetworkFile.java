@@ -114,6 +114,7 @@ public final class NetworkFile {
         ObjectNode fields = all.objectNode();
         fields.set("peers", all.has("peers") ? all.get("peers") : all.arrayNode());
         fields.set("billing", all.get("billing"));
+        fields.set("rpc", all.has("rpc") ? all.get("rpc") : all.arrayNode());
         return convert(file, fields, reader, NetworkAccess.class);
     }
 
@@ -229,6 +230,9 @@ public final class NetworkFile {
         }
         if (!access.peers().isEmpty()) {
             fields.set("peers", JSON.valueToTree(access.peers()));
+        }
+        if (!access.rpc().isEmpty()) {
+            fields.set("rpc", JSON.valueToTree(access.rpc()));
         }
         if (access.billing() != null) {
             fields.set("billing", JSON.valueToTree(access.billing()));

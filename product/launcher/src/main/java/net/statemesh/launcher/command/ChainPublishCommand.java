@@ -42,6 +42,13 @@ public final class ChainPublishCommand implements Callable<Integer> {
     private List<String> peers = new ArrayList<>();
 
     @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description =
+                    "Set the public JSON-RPC URLs that 'node join' trusts; repeatable. Earlier releases cannot read such a file.")
+    private List<String> rpc = new ArrayList<>();
+
+    @Option(
             names = "--stablecoin",
             paramLabel = "ADDRESS",
             description = "The token in which new zones are paid, which is 'home.token' in a bridge's route file.")
@@ -63,6 +70,7 @@ public final class ChainPublishCommand implements Callable<Integer> {
         NetworkAccess access = changed(NetworkFile.readAccess(file));
         NetworkFiles.write(file, network, access);
         access.peers().forEach(peer -> session.console().result("Peer         " + peer));
+        access.rpc().forEach(url -> session.console().result("RPC          " + url));
         if (access.billing() != null) {
             session.console()
                     .result("Stablecoin   " + access.billing().stablecoin() + "\nArbiter      "
@@ -84,7 +92,8 @@ public final class ChainPublishCommand implements Callable<Integer> {
                                     terms.map(NetworkAccess.Billing::disputeSeconds)
                                                     .orElse(DISPUTE_SECONDS),
                                             terms.map(NetworkAccess.Billing::bondMicros)
-                                                    .orElse(BOND_MICROS)));
+                                                    .orElse(BOND_MICROS)),
+                    rpc.isEmpty() ? before.rpc() : rpc);
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     ValidatorErrors.BAD_NETWORK,

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.join.protocol.Allocatable;
@@ -17,6 +20,7 @@ import net.statemesh.launcher.invitation.ZoneInvitation;
 import net.statemesh.launcher.join.EdgeJoin;
 import net.statemesh.launcher.join.EnrolledJoin;
 import net.statemesh.launcher.join.Join;
+import net.statemesh.launcher.join.OpenJoin;
 import net.statemesh.launcher.join.Places;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,15 +42,40 @@ public final class NodeJoinCommand implements Callable<Integer> {
     private CommandSpec command = CommandSpec.create();
 
     @Parameters(
+            arity = "0..1",
             paramLabel = "ZONE",
             description =
-                    "The zone's invitation: a file, - for standard input, or NAME for NAME.invitation here or in /etc/statemesh.")
+                    "With --network, the name of an open zone. Otherwise the zone's invitation: a file, - for standard input, or NAME for NAME.invitation here or in /etc/statemesh.")
     private String zone = "";
+
+    @Option(
+            names = "--network",
+            paramLabel = "FILE",
+            description =
+                    "Network file of the chain that lists the zone. The machine locks a bond, and needs no invitation.")
+    private @Nullable Path network;
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description = "Instead of ZONE, join the open zone of this region that has the lowest latency.")
+    private String region = "";
+
+    @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description =
+                    "JSON-RPC URL of a chain node that you trust (default: the network file's URLs, or else sync from its peers).")
+    private @Nullable String rpc;
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Node name (default: the name in the invitation, or else the host name).")
+            description =
+                    "Node name (default: the name in the invitation, or else the host name; in an open zone, one from the node key).")
     private @Nullable String name;
 
     @Option(
@@ -99,7 +128,21 @@ public final class NodeJoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (network == null) {
+            InapplicableOptions.reject(command, "a join without --network FILE", "--region", "--rpc");
+        }
+        if (zone.isEmpty() == region.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "Specify either ZONE or --region.",
+                    "statemesh node join INVITATION",
+                    "statemesh node join ZONE --network FILE",
+                    "statemesh node join --region REGION --network FILE");
+        }
         RootOnly.require(session, command, "only root can set up the services of a node.");
+        if (network != null) {
+            return apply(network);
+        }
         ZoneInvitation invitation =
                 InvitationFile.readAny(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
         session.console().progress("Joining the zone " + invitation.zone());
@@ -107,17 +150,35 @@ public final class NodeJoinCommand implements Callable<Integer> {
             case Invitation cluster -> join(cluster);
             case NodeInvitation single -> enroll(single);
         };
+        return report(
+                invitation.zone(),
+                joined,
+                invitation instanceof NodeInvitation single && single.edge()
+                        ? "statemesh host status"
+                        : "statemesh node status · statemesh node earnings");
+    }
+
+    private int apply(Path file) throws IOException, InterruptedException {
+        InapplicableOptions.reject(command, "an open zone, which assigns the address", "--address");
+        OpenJoin.Request request = new OpenJoin.Request(
+                zone, region, name == null ? "" : name, file.toAbsolutePath(), Optional.ofNullable(rpc), dryRun);
         session.console()
-                .progress(
-                        joined.isEmpty()
-                                ? "  nothing was changed"
-                                : invitation instanceof NodeInvitation single && single.edge()
-                                        ? "\n  Next: statemesh host status"
-                                        : "\n  Next: statemesh node status · statemesh node earnings");
+                .progress(zone.isEmpty() ? "Joining a zone of the region " + region : "Joining the zone " + zone);
+        OpenJoin.Outcome outcome = new OpenJoin(
+                        request, options(), question -> confirmation.given(session, question), timeout.steps(session))
+                .run(timeout.chain(session));
+        return report(
+                outcome.zone(),
+                outcome.joined(),
+                "statemesh node reputation · statemesh node status · statemesh node earnings");
+    }
+
+    private int report(String zoneName, Optional<Join.Joined> joined, String next) {
+        session.console().progress(joined.isEmpty() ? "  nothing was changed" : "\n  Next: " + next);
         if (output.format().isDocument()) {
             session.console()
                     .result(Documents.render(
-                            output.format(), joined.isPresent() ? joined.get() : Map.of("zone", invitation.zone())));
+                            output.format(), joined.isPresent() ? joined.get() : Map.of("zone", zoneName)));
         }
         return 0;
     }
@@ -141,13 +202,16 @@ public final class NodeJoinCommand implements Callable<Integer> {
             OperatorOptions.reject(command, "an edge machine");
             return new EdgeJoin(invitation, !noInstall, timeout.steps(session)).run(dryRun);
         }
-        EnrolledJoin.Options options = new EnrolledJoin.Options(
+        return new EnrolledJoin(invitation, options(), timeout.steps(session)).run(dryRun);
+    }
+
+    private EnrolledJoin.Options options() {
+        return new EnrolledJoin.Options(
                 Optional.ofNullable(operatorKey),
                 !noInstall,
                 resources.limit(Allocatable.LARGEST),
                 settings.given(
                         cgroupRoot,
                         binaries == null ? "" : binaries.toAbsolutePath().toString()));
-        return new EnrolledJoin(invitation, options, timeout.steps(session)).run(dryRun);
     }
 }

@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
+import net.statemesh.launcher.join.BondReturn;
 import net.statemesh.launcher.join.Leave;
 import net.statemesh.launcher.join.Membership;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,7 +18,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code statemesh node leave}. */
 @Command(
-        description = "Drains this machine, deregisters its tower, and stops its services. The operator key is kept.",
+        description =
+                "Drains this machine, deregisters its tower, stops its services, and returns its bond. The operator key is kept.",
         mixinStandardHelpOptions = true)
 public final class NodeLeaveCommand implements Callable<Integer> {
     private final Session session;
@@ -29,6 +32,12 @@ public final class NodeLeaveCommand implements Callable<Integer> {
             description =
                     "Continue if the zone or the chain is unavailable, or replicas have not moved after --timeout.")
     private boolean force;
+
+    @Option(
+            names = "--rpc",
+            paramLabel = "URL",
+            description = "JSON-RPC URL through which the bond is returned (default: as for the join).")
+    private @Nullable String rpc;
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
@@ -43,18 +52,22 @@ public final class NodeLeaveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<Membership> found = Membership.read();
-        if (found.isEmpty()) {
+        if (found.isEmpty() && !BondReturn.isDue()) {
             session.console().done("unchanged: this machine has joined no zone");
             return 0;
         }
         RootOnly.require(session, command, "only root can stop the services of a node.");
-        Membership membership = found.get();
-        if (confirmation.given(
-                session,
-                "Take " + membership.node() + " out of " + membership.zone()
-                        + (membership.rpc().isEmpty() ? "?" : ", and permanently lose the height of its tower?"))) {
+        if (found.isPresent()) {
+            Membership membership = found.get();
+            if (!confirmation.given(
+                    session,
+                    "Take " + membership.node() + " out of " + membership.zone()
+                            + (membership.rpc().isEmpty() ? "?" : ", and permanently lose the height of its tower?"))) {
+                return 0;
+            }
             new Leave(membership, timeout.steps(session), force).run();
         }
+        new BondReturn(timeout.chain(session), timeout.steps(session)).run(Optional.ofNullable(rpc), force);
         return 0;
     }
 }

@@ -45,7 +45,7 @@ public final class EnrolledJoin {
     public record Options(
             Optional<Path> operatorKey, boolean installPackages, Allocatable limit, NodeSettings settings) {}
 
-    private record Executables(Path kubelet, RuntimeExecutables runtime) {}
+    record Executables(Path kubelet, RuntimeExecutables runtime) {}
 
     private final NodeInvitation invitation;
     private final Options options;
@@ -73,7 +73,7 @@ public final class EnrolledJoin {
                 return Optional.empty();
             }
             NodeSettings settings = options.settings().overStored();
-            Executables executables = install(settings);
+            Executables executables = install(options, settings, steps);
             RuntimeVersions versions =
                     RuntimeExecutables.versionsOn(executables.runtime().searchPath());
             NodeFolder.State state = enroll(client, zone, offer, hardware, versions);
@@ -97,8 +97,8 @@ public final class EnrolledJoin {
         return zone;
     }
 
-    /** Precedes the enrollment, so that a failed download leaves the invitation unused. */
-    private Executables install(NodeSettings settings) throws IOException {
+    /** Precedes the enrollment, so that a failed download leaves the invitation unused and locks no bond. */
+    static Executables install(Options options, NodeSettings settings, Steps steps) throws IOException {
         Optional<Path> binaries =
                 Optional.of(settings.binaries()).filter(path -> !path.isEmpty()).map(Path::of);
         UpstreamInstaller installer =
@@ -147,7 +147,9 @@ public final class EnrolledJoin {
                 "pod range " + state.grant().podRange() + " · " + Quantities.ofCpuMillis(granted.cpuMillis())
                         + " CPU · " + (granted.memoryBytes() >> 20) + " MiB");
         if (!granted.equals(offer)) {
-            steps.warn("enrolled", "the grant differs from this machine's offer; a change needs a new invitation");
+            steps.warn(
+                    "enrolled",
+                    "the grant differs from this machine's offer; a change needs a new invitation or application");
         }
         return state;
     }

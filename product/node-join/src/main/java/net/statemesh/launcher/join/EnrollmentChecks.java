@@ -62,6 +62,10 @@ final class EnrollmentChecks {
                     "leave it first: statemesh node leave",
                     "if the zone has rotated its CA without this machine: statemesh node trust FILE");
         }
+        requireNoControlMachine();
+    }
+
+    static void requireNoControlMachine() {
         if (ControlMachine.isIn(new ZoneFolder(ControlMachine.FOLDER))) {
             throw EnrollmentErrors.error(
                     JoinErrors.JOINED_OTHERWISE,

@@ -23,5 +23,12 @@ public final class JoinErrors {
     /** Another command is joining or leaving on this machine. */
     public static final ErrorCode BUSY = new ErrorCode("SM-JOIN-008", ErrorKind.USER);
 
+    /** The chain lists no such zone that accepts this machine without an invitation. */
+    public static final ErrorCode NO_OPEN_ZONE = new ErrorCode("SM-JOIN-009", ErrorKind.USER);
+    /** The latency between this machine and the zone exceeds the zone's limit. */
+    public static final ErrorCode TOO_FAR = new ErrorCode("SM-JOIN-010", ErrorKind.USER);
+    /** The operator's key is missing, or its account cannot pay for the bonds and the gas. */
+    public static final ErrorCode NO_FUNDS = new ErrorCode("SM-JOIN-011", ErrorKind.USER);
+
     private JoinErrors() {}
 }

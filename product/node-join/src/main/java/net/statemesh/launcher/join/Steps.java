@@ -37,6 +37,10 @@ public final class Steps {
         return patience.compareTo(limit) < 0 ? patience : limit;
     }
 
+    void note(String label, String text) {
+        console.progress("    " + reporter.line(label, text));
+    }
+
     void warn(String step, String text) {
         console.progress("  ! " + reporter.line(step, text));
     }
@@ -63,6 +67,11 @@ public final class Steps {
         reporter.await(step, atMost(limit), () -> warning.get().map(_ -> activity))
                 .flatMap(_ -> warning.get())
                 .ifPresent(text -> warn(step, text));
+    }
+
+    /** Returns whether the obstacle went away in time. */
+    boolean endsWithin(String step, Duration limit, Supplier<Optional<String>> obstacle) throws InterruptedException {
+        return reporter.await(step, atMost(limit), obstacle::get).isEmpty();
     }
 
     interface Step {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.folder.NodePaths;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.host.Host;
@@ -23,6 +24,11 @@ final class TowerKeys {
 
     static Optional<SigningKey> operator() {
         return read(OPERATOR);
+    }
+
+    /** Returns the key of the present operator or of an earlier one. */
+    static SigningKey of(Address account) {
+        return operator().filter(key -> key.address().equals(account)).orElseGet(() -> KeyFile.read(aside(account)));
     }
 
     static Optional<String> nodeAddress() {
@@ -43,10 +49,13 @@ final class TowerKeys {
 
     /** Makes it the operator's key; gives the file that has the one before it now. */
     static Optional<Path> adopt(SigningKey key) {
-        Optional<Path> aside =
-                operator().map(before -> write(Places.TOWER.resolve("operator-" + before.address() + ".key"), before));
+        Optional<Path> aside = operator().map(before -> write(aside(before.address()), before));
         write(OPERATOR, key);
         return aside;
+    }
+
+    private static Path aside(Address account) {
+        return Places.TOWER.resolve("operator-" + account + ".key");
     }
 
     private static Path write(Path file, SigningKey key) {

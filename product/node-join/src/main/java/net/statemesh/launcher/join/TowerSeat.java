@@ -185,7 +185,7 @@ final class TowerSeat {
                 && TowerKeys.nodeAddress().equals(Optional.of(tower.nodeKey().toString()));
     }
 
-    private static boolean isNew(SigningKey key) {
+    static boolean isNew(SigningKey key) {
         return TowerKeys.operator()
                 .filter(present -> present.address().equals(key.address()))
                 .isEmpty();
