@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
@@ -119,8 +122,8 @@ public record NodeFolder(Path path) {
     }
 
     /**
-     * Stores a response. New certificates make clients reconnect, so both are replaced only if the grant has changed,
-     * or if either is damaged or two thirds expired.
+     * Stores a response. New certificates make clients reconnect, so both are replaced only if the grant or its tier
+     * has changed, or if either is damaged or two thirds expired.
      */
     public State store(Messages.Enrolled enrolled, Instant now) throws IOException {
         return store(enrolled, now, false);
@@ -130,7 +133,11 @@ public record NodeFolder(Path path) {
         State state = new State(FORMAT, enrolled.zone(), enrolled.grant());
         Optional<State> before = state();
         boolean sameGrant = before.map(State::grant).equals(Optional.of(state.grant()));
-        if (replaces || !sameGrant || !isFresh(servingCertificate(), now) || !isFresh(clientCertificate(), now)) {
+        if (replaces
+                || !sameGrant
+                || !isFresh(servingCertificate(), now)
+                || !isFresh(clientCertificate(), now)
+                || isUnvouched(Files.readString(clientCertificate())) != isUnvouched(enrolled.clientCertificate())) {
             write(servingCertificate(), enrolled.servingCertificate());
             write(clientCertificate(), enrolled.clientCertificate());
         }
@@ -138,6 +145,16 @@ public record NodeFolder(Path path) {
             write(stateFile(), EnrollmentJson.write(state) + "\n");
         }
         return state;
+    }
+
+    private static boolean isUnvouched(String certificate) throws IOException {
+        try {
+            return PemFiles.parseCertificates(certificate.getBytes(StandardCharsets.US_ASCII)).stream()
+                    .anyMatch(each ->
+                            each.getSubjectX500Principal().getName().contains("O=" + TrustTier.UNVOUCHED_GROUP));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the zone has sent an invalid certificate", e);
+        }
     }
 
     /** Asks the zone for its profile and for new certificates, and {@linkplain #store stores} them. */

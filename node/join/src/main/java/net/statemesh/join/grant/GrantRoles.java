@@ -66,7 +66,7 @@ public final class GrantRoles {
         all.addAll(clusterRole(
                 "statemesh-enrollment",
                 List.of(ENROLLMENT_GROUP),
-                rule("", "nodes", "get", "create", "delete"),
+                rule("", "nodes", "get", "list", "create", "delete"),
                 rule(ApiGroup.GROUP, "volumes", "list"),
                 rule("", "pods", "list", "delete")));
         all.addAll(clusterRole(

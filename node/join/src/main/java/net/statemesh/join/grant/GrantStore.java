@@ -163,6 +163,11 @@ public final class GrantStore {
                 .delete();
     }
 
+    /** A machine without an entry was not admitted by an application. */
+    public boolean isVouched(String name) {
+        return find(name).map(MachineEntry::isVouched).orElse(true);
+    }
+
     /** Returns the entries of the edge machines that are invited or enrolled, and not revoked. */
     List<MachineEntry> edges() {
         return configMaps().withLabel(MachineEntry.EDGE_LABEL).list().getItems().stream()

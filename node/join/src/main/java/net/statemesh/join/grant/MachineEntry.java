@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EnrollmentJson;
+import net.statemesh.machine.Json;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.MeshJson;
 import net.statemesh.mesh.membership.WireGuardKey;
@@ -31,12 +32,26 @@ public record MachineEntry(ConfigMap stored) {
     /** The label of an edge machine's entry. Its value is the machine's public address. */
     static final String EDGE_LABEL = "grant.statemesh.net/edge-address";
 
+    /** The label of the entries that began with an application. */
+    static final String APPLIED_LABEL = "grant.statemesh.net/applied";
+
+    private static final String APPLICATION = "application";
+    private static final String MAY_RETURN = "may-return";
     private static final String TERMS = "terms";
     private static final String GRANT = "grant";
     private static final String REVOCATION = "revocation";
 
     /** When and why a machine lost its place in the zone. */
     public record Revocation(Instant time, String reason) {}
+
+    /** The bond with which a machine applied, and the block at which the zone saw it. */
+    public record Application(String owner, String subnet, BigInteger bondWei, long block) {}
+
+    /**
+     * Releases without trust tiers would treat the machine as vouched for. They cannot read terms in this wrapper, so
+     * they report that they are unavailable, and the machine asks another control machine.
+     */
+    private record Wrapped(NodeTerms unvouched) {}
 
     static MachineEntry named(String name) {
         return new MachineEntry(new ConfigMapBuilder()
@@ -70,7 +85,31 @@ public record MachineEntry(ConfigMap stored) {
     }
 
     public Optional<NodeTerms> terms() {
-        return read(TERMS, text -> EnrollmentJson.read(text, NodeTerms.class));
+        return read(
+                TERMS,
+                text -> Json.tolerant().readTree(text).has("unvouched")
+                        ? EnrollmentJson.read(text, Wrapped.class).unvouched()
+                        : EnrollmentJson.read(text, NodeTerms.class));
+    }
+
+    public boolean isVouched() {
+        return terms().map(NodeTerms::vouched).orElse(true);
+    }
+
+    /** It remains when the administrator vouches for the node. */
+    public Optional<Application> application() {
+        return read(APPLICATION, text -> EnrollmentJson.read(text, Application.class));
+    }
+
+    /** Returns whether the administrator revoked the machine, which therefore may not apply. */
+    boolean isBanned() {
+        return revocation().isPresent()
+                && !Boolean.parseBoolean(stored.getData().get(MAY_RETURN));
+    }
+
+    MachineEntry withMayReturn(boolean mayReturn) {
+        return new MachineEntry(
+                stored.edit().addToData(MAY_RETURN, Boolean.toString(mayReturn)).build());
     }
 
     public Optional<Grant> grant() {
@@ -81,9 +120,19 @@ public record MachineEntry(ConfigMap stored) {
         return read(REVOCATION, text -> EnrollmentJson.read(text, Revocation.class));
     }
 
+    MachineEntry with(Application application) {
+        return new MachineEntry(stored.edit()
+                .addToData(APPLICATION, EnrollmentJson.write(application))
+                .editMetadata()
+                .addToLabels(APPLIED_LABEL, "true")
+                .endMetadata()
+                .build());
+    }
+
     public MachineEntry with(NodeTerms terms) {
-        return new MachineEntry(
-                stored.edit().addToData(TERMS, EnrollmentJson.write(terms)).build());
+        return new MachineEntry(stored.edit()
+                .addToData(TERMS, EnrollmentJson.write(terms.vouched() ? terms : new Wrapped(terms)))
+                .build());
     }
 
     public MachineEntry with(Grant grant) {
@@ -109,6 +158,7 @@ public record MachineEntry(ConfigMap stored) {
                 .withData(Map.of())
                 .editMetadata()
                 .removeFromLabels(EDGE_LABEL)
+                .removeFromLabels(APPLIED_LABEL)
                 .endMetadata()
                 .build());
     }

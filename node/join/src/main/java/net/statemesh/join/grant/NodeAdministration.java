@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.join.grant;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.NodeNames;
 
-/** Invites and revokes nodes. */
+/** Invites nodes, vouches for them, and revokes them. */
 public final class NodeAdministration {
     /** For this long, a machine can still learn that it was revoked or that its invitation expired. */
     private static final Duration RETENTION = Duration.ofDays(30);
+
+    /** Shorter, because anyone can leave such entries behind. It outlasts their certificates. */
+    private static final Duration APPLICATION_RETENTION = Duration.ofDays(2);
 
     private final KubernetesClient client;
     private final GrantStore store;
@@ -67,6 +73,52 @@ public final class NodeAdministration {
      * through which its certificate could read Secrets. Repeating the call completes an interrupted one.
      */
     public void revoke(String name, String reason) {
+        end(name, entry -> (entry.revocation().isPresent() ? entry : revoked(entry, reason)).withMayReturn(false));
+    }
+
+    /** Revokes a node at its own request. Unless the administrator has also revoked it, it may apply again. */
+    public void leave(String name) {
+        end(name, entry -> released(entry, "its operator left the zone"));
+    }
+
+    /** Revokes a node that may apply again. Fails with a conflict if its entry has changed. */
+    void release(MachineEntry seen, String reason) {
+        cleanUp(store.save(released(seen, reason)));
+    }
+
+    /** Moves an enrolled node to the highest tier. Repeating the call completes an interrupted one. */
+    public void vouch(String name) {
+        NodeNames.require(name);
+        Node _ = GrantStore.retryOnConflict(() -> {
+            Optional<MachineEntry> entry = store.find(name)
+                    .filter(found -> isMember(found)
+                            && found.grant().isPresent()
+                            && found.terms().isPresent());
+            Node node = client.nodes().withName(name).get();
+            if (entry.isEmpty() || node == null) {
+                throw EnrollmentErrors.error(
+                        EnrollmentErrors.UNKNOWN_NODE,
+                        "the zone has no enrolled node named '" + name + "'.",
+                        "statemesh node list");
+            }
+            store.save(entry.get().with(entry.get().terms().orElseThrow().vouchedFor()));
+            return client.resource(node.edit()
+                            .editMetadata()
+                            .addToLabels(TrustTier.LABEL, TrustTier.VOUCHED.word())
+                            .endMetadata()
+                            .editSpec()
+                            .removeMatchingFromTaints(taint -> TrustTier.TAINT.equals(taint.getKey()))
+                            .endSpec()
+                            .build())
+                    .update();
+        });
+    }
+
+    private MachineEntry released(MachineEntry entry, String reason) {
+        return entry.revocation().isPresent() ? entry : revoked(entry, reason).withMayReturn(true);
+    }
+
+    private void end(String name, UnaryOperator<MachineEntry> ending) {
         NodeNames.require(name);
         MachineEntry ended = GrantStore.retryOnConflict(() -> {
             MachineEntry entry = store.find(name)
@@ -76,10 +128,17 @@ public final class NodeAdministration {
                             "the zone has neither invited nor enrolled a node named '" + name + "'.",
                             "statemesh node list",
                             "in a zone that was not built by 'statemesh zone create': kubectl delete node " + name));
-            return entry.revocation().isPresent() ? entry : store.save(revoked(entry, reason));
+            MachineEntry next = ending.apply(entry);
+            return next.equals(entry) ? entry : store.save(next);
         });
+        cleanUp(ended);
+    }
+
+    private void cleanUp(MachineEntry ended) {
+        String name = ended.name();
         new ReleaseStore(client).remove(name);
         Turn.ofNodes(client, clock).release(name);
+        Turn.ofUnvouchedNodes(client, clock).release(name);
         if (ended.edgeAddress().isPresent()) {
             new EdgeMachines(client, clock).unpublishRevoked();
             return;
@@ -96,16 +155,16 @@ public final class NodeAdministration {
 
     /**
      * Deletes entries that were revoked or expired unused over {@link #RETENTION} ago, which releases their addresses.
+     * The entry of an applicant that the administrator revoked stays, because it records the ban.
      */
     public void prune() {
-        Instant limit = clock.instant().minus(RETENTION);
         store.entries().list().getItems().stream()
                 .map(MachineEntry::new)
-                .filter(entry -> !isMember(entry))
+                .filter(entry -> !isMember(entry) && !(entry.application().isPresent() && entry.isBanned()))
                 .filter(entry -> entry.revocation()
                         .map(MachineEntry.Revocation::time)
                         .or(() -> entry.terms().map(NodeTerms::expires))
-                        .filter(limit::isAfter)
+                        .filter(clock.instant().minus(entry.isVouched() ? RETENTION : APPLICATION_RETENTION)::isAfter)
                         .isPresent())
                 .forEach(store::delete);
     }

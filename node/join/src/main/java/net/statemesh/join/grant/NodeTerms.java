@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import net.statemesh.api.Labels;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.InvitationToken;
@@ -62,13 +63,23 @@ public record NodeTerms(
 
     /**
      * Binds the invitation to a machine. The machine can set only hardware labels, and only those that the
-     * administrator left open.
+     * administrator left open. An unvouched machine can set none.
      */
     public NodeTerms usedBy(String key, Allocatable offer, Map<String, String> hardware) {
-        Map<String, String> all = new HashMap<>(hardware);
+        Map<String, String> all = new HashMap<>(vouched() ? hardware : Map.of());
         all.keySet().removeIf(label -> !HARDWARE.contains(label) && !label.startsWith(Labels.NODE_CPU_FEATURE_PREFIX));
         all.putAll(labels);
         return new NodeTerms(id, tokenHash, expires, key, true, all, offer.limitedTo(allocatable), keyReservedUntil);
+    }
+
+    public boolean vouched() {
+        return TrustTier.ofNodeLabels(labels) == TrustTier.VOUCHED;
+    }
+
+    NodeTerms vouchedFor() {
+        Map<String, String> all = new HashMap<>(labels);
+        all.put(TrustTier.LABEL, TrustTier.VOUCHED.word());
+        return new NodeTerms(id, tokenHash, expires, nodeKey, used, all, allocatable, keyReservedUntil);
     }
 
     public boolean hasKey(String key) {

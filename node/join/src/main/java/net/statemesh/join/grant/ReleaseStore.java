@@ -37,14 +37,14 @@ public record ReleaseStore(KubernetesClient client) {
         return List.copyOf(members.values());
     }
 
-    /** Returns the named machines that have never reported a release. */
+    /** Returns the named machines that have never reported a release. Unvouched nodes are too new to count. */
     public List<String> withoutRecord(Collection<String> names) {
         Set<String> missing = new TreeSet<>(names);
         all().stream()
                 .filter(record ->
                         record.role() != Role.CONTROL || !record.versions().equals(Versions.UNKNOWN))
                 .forEach(record -> missing.remove(record.name()));
-        return List.copyOf(missing);
+        return missing.stream().filter(new GrantStore(client)::isVouched).toList();
     }
 
     public MachineRelease change(String name, Role role, UnaryOperator<MachineRelease> change) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.join.protocol.EnrollmentJson;
+import org.jspecify.annotations.Nullable;
 
 /** A record as JSON in a ConfigMap beside the grants. Its name must have a dot, which the names of machines lack. */
 public record StoredRecord<T extends Record>(
@@ -24,24 +25,39 @@ public record StoredRecord<T extends Record>(
     /** Changes the record with a compare-and-set, and returns the result. An empty result writes nothing. */
     public Optional<T> change(UnaryOperator<Optional<T>> change) {
         return GrantStore.retryOnConflict(() -> {
-            ConfigMap stored = resource().get();
-            Optional<T> before = Optional.ofNullable(stored).map(found -> parse(found, type));
-            Optional<T> after = change.apply(before);
-            if (after.isPresent() && !after.equals(before)) {
-                Resource<ConfigMap> next = client.resource(new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withNamespace(GrantRoles.NAMESPACE)
-                        .withName(name)
-                        .withLabels(labels)
-                        .withResourceVersion(
-                                stored == null ? null : stored.getMetadata().getResourceVersion())
-                        .endMetadata()
-                        .addToData(KEY, EnrollmentJson.write(after.get()))
-                        .build());
-                ConfigMap _ = stored == null ? next.create() : next.update();
-            }
+            Version<T> before = version();
+            Optional<T> after = change.apply(before.value());
+            after.ifPresent(next -> replace(before, next));
             return after;
         });
+    }
+
+    /** The record as it was read. */
+    record Version<V>(Optional<V> value, @Nullable String resourceVersion) {}
+
+    Version<T> version() {
+        ConfigMap stored = resource().get();
+        return stored == null
+                ? new Version<>(Optional.empty(), null)
+                : new Version<>(
+                        Optional.of(parse(stored, type)), stored.getMetadata().getResourceVersion());
+    }
+
+    /** Writes a different value, and fails with a conflict if the record has changed since it was read. */
+    void replace(Version<T> before, T value) {
+        if (before.value().equals(Optional.of(value))) {
+            return;
+        }
+        Resource<ConfigMap> next = client.resource(new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(GrantRoles.NAMESPACE)
+                .withName(name)
+                .withLabels(labels)
+                .withResourceVersion(before.resourceVersion())
+                .endMetadata()
+                .addToData(KEY, EnrollmentJson.write(value))
+                .build());
+        ConfigMap _ = before.value().isEmpty() ? next.create() : next.update();
     }
 
     public void delete() {

@@ -38,6 +38,11 @@ public final class Turn {
         return new Turn(client, "turn.nodes", clock);
     }
 
+    /** Unvouched nodes have their own turn, for which no other machine waits. */
+    public static Turn ofUnvouchedNodes(KubernetesClient client, InstantSource clock) {
+        return new Turn(client, "turn.unvouched", clock);
+    }
+
     public Optional<String> holder() {
         return stored.read().filter(this::isValid).map(Claim::holder);
     }

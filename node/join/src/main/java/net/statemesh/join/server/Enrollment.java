@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeGrant;
+import net.statemesh.api.node.OpenTerms;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.AlternativeNames;
@@ -26,6 +28,8 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.join.EnrollmentErrors;
+import net.statemesh.join.grant.Applications;
+import net.statemesh.join.grant.Bonds;
 import net.statemesh.join.grant.GrantStore;
 import net.statemesh.join.grant.MachineEntry;
 import net.statemesh.join.grant.MeshGrants;
@@ -60,6 +64,8 @@ public final class Enrollment {
     private final Supplier<ZoneProfile> zone;
     private final InstantSource clock;
     private final Optional<EdgeEnrollment> edges;
+    private final Applications applications;
+    private final ZoneOffer offer;
     private final RequestLimits limits = new RequestLimits();
     private volatile Set<String> memberKeys = Set.of();
 
@@ -83,6 +89,20 @@ public final class Enrollment {
             Supplier<ZoneProfile> zone,
             InstantSource clock,
             Optional<EdgeEnrollment> edges) {
+        this(client, authorities, zone, clock, edges, _ -> {
+            throw Applications.closed();
+        });
+    }
+
+    public Enrollment(
+            KubernetesClient client,
+            EnrollmentAuthorities authorities,
+            Supplier<ZoneProfile> zone,
+            InstantSource clock,
+            Optional<EdgeEnrollment> edges,
+            Bonds bonds) {
+        this.applications = new Applications(client, bonds, clock);
+        this.offer = new ZoneOffer(client);
         this.edges = edges;
         this.client = client;
         this.store = new GrantStore(client);
@@ -121,13 +141,18 @@ public final class Enrollment {
     }
 
     /** Handles one request. An IOException means that it is malformed. */
-    Record handle(String path, String body) throws IOException {
+    Record handle(InetAddress source, String path, String body) throws IOException {
+        if (path.equals(Messages.Inquiry.PATH)) {
+            return inquire(EnrollmentJson.read(body, Messages.Inquiry.class), source);
+        }
         if (path.equals(Messages.Check.PATH)) {
             return check(EnrollmentJson.read(body, Messages.Check.class));
         }
         SignedRequest signed = EnrollmentJson.read(body, SignedRequest.class);
         String nodeKey = signed.signer(path, authorities.trusted().getFirst());
         return switch (path) {
+            case Messages.Apply.PATH ->
+                apply(EnrollmentJson.read(signed.payload(), Messages.Apply.class), nodeKey, source);
             case Messages.Enroll.PATH -> enroll(EnrollmentJson.read(signed.payload(), Messages.Enroll.class), nodeKey);
             case Messages.Renew.PATH -> renew(EnrollmentJson.read(signed.payload(), Messages.Renew.class), nodeKey);
             case Messages.Trust.PATH -> trust(EnrollmentJson.read(signed.payload(), Messages.Trust.class), nodeKey);
@@ -162,6 +187,31 @@ public final class Enrollment {
         };
     }
 
+    private Messages.Terms inquire(Messages.Inquiry request, InetAddress source) {
+        OpenTerms terms = offer.terms();
+        ZoneProfile profile = zone.get();
+        if (!request.owner().isEmpty()) {
+            applications.check(
+                    new Applications.Request(request.name(), request.nodeKey(), request.owner(), source),
+                    terms,
+                    profile.addresses());
+        }
+        return new Messages.Terms(
+                profile,
+                PemFiles.text(authorities.trusted()),
+                terms,
+                offer.prices(),
+                offer.utilization(clock.instant()),
+                clock.instant());
+    }
+
+    private Messages.Invited apply(Messages.Apply request, String nodeKey, InetAddress source) {
+        return applications.accept(
+                new Applications.Request(request.name(), nodeKey, request.owner(), source),
+                offer.terms(),
+                zone.get().addresses());
+    }
+
     private Messages.Checked check(Messages.Check request) {
         EnrollmentRules.requireInvited(find(request.name()), request.token(), request.nodeKey(), clock.instant());
         return new Messages.Checked(zone.get(), clock.instant());
@@ -172,6 +222,9 @@ public final class Enrollment {
             MachineEntry entry =
                     EnrollmentRules.requireInvited(find(request.name()), request.token(), nodeKey, clock.instant());
             RuntimeAdmission.check(client, entry, request);
+            if (entry.grant().isEmpty()) {
+                applications.requireBond(entry);
+            }
             CertificateRequest tlsKey = CertificateRequest.parse(request.certificateRequest());
             WireGuardKey meshKey = new WireGuardKey(request.wireGuardKey());
             store.requireUnused(meshKey, entry.name());
@@ -250,12 +303,12 @@ public final class Enrollment {
     private UpgradeReport.Response upgrade(UpgradeReport report, String nodeKey) {
         MachineEntry entry = EnrollmentRules.requireHolder(find(report.name()), report.grantId(), nodeKey);
         EnrollmentRules.requireNotRevoked(entry);
-        return new UpgradeTurns(client, clock).handle(entry, report, memberKeys.size());
+        return new UpgradeTurns(client, clock, entry.isVouched()).handle(entry, report, memberKeys.size());
     }
 
     private Messages.Leave leave(Messages.Leave request, String nodeKey) {
         EnrollmentRules.requireHolder(find(request.name()), request.grantId(), nodeKey);
-        new NodeAdministration(client, clock).revoke(request.name(), "its operator left the zone");
+        new NodeAdministration(client, clock).leave(request.name());
         LOG.info("event=node-left node={}", request.name());
         return request;
     }
@@ -279,6 +332,9 @@ public final class Enrollment {
         List<String> groups = new ArrayList<>(List.of("system:nodes"));
         groups.addAll(NodeGrant.groups(grant.address(), grant.podRange()));
         groups.add(NodeGrant.ID_GROUP_PREFIX + grant.id());
+        if (!entry.isVouched()) {
+            groups.add(TrustTier.UNVOUCHED_GROUP);
+        }
         return issue(grant, tlsKey, new Subject("system:node:" + grant.name(), groups), NodeTerms.CERTIFICATE_LIFETIME);
     }
 

@@ -31,6 +31,9 @@ public final class EnrollmentServer implements AutoCloseable {
 
     private final Enrollment enrollment;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS, true);
+    /** Applicants take turns among themselves, so that they cannot delay the renewals of members. */
+    private final Semaphore applicantPermits = new Semaphore(1, true);
+
     private final SmallHttpServer server;
 
     public EnrollmentServer(InetSocketAddress address, SSLContext tls, Enrollment enrollment) throws IOException {
@@ -63,7 +66,7 @@ public final class EnrollmentServer implements AutoCloseable {
         }
         try {
             enrollment.admit(source, path, body);
-            return handleInTurn(path, body);
+            return handleInTurn(source, path, body);
         } catch (IOException | IllegalArgumentException e) {
             return malformed(String.valueOf(e.getMessage()));
         } catch (StateMeshException e) {
@@ -75,12 +78,14 @@ public final class EnrollmentServer implements AutoCloseable {
         }
     }
 
-    private Record handleInTurn(String path, String body) throws IOException {
-        permits.acquireUninterruptibly();
+    private Record handleInTurn(InetAddress source, String path, String body) throws IOException {
+        Semaphore turn =
+                path.equals(Messages.Inquiry.PATH) || path.equals(Messages.Apply.PATH) ? applicantPermits : permits;
+        turn.acquireUninterruptibly();
         try {
-            return enrollment.handle(path, body);
+            return enrollment.handle(source, path, body);
         } finally {
-            permits.release();
+            turn.release();
         }
     }
 

@@ -3,8 +3,11 @@ package net.statemesh.join.server;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.TaintBuilder;
+import java.util.List;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeGrant;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.NodeAssignment;
@@ -42,6 +45,13 @@ final class GrantedNode {
                 .withNewSpec()
                 .withPodCIDR(grant.podRange())
                 .withPodCIDRs(grant.podRange())
+                .withTaints(
+                        terms.vouched()
+                                ? List.of()
+                                : List.of(new TaintBuilder()
+                                        .withKey(TrustTier.TAINT)
+                                        .withEffect("NoSchedule")
+                                        .build()))
                 .endSpec()
                 .build();
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.join.grant.MachineRelease;
 import net.statemesh.join.grant.MachineRelease.Role;
@@ -55,14 +56,19 @@ final class UpgradeRules {
                 : Optional.empty();
     }
 
-    /** A node whose own replica is out of sync may restart, because the volume does not depend on that replica. */
-    static boolean endangers(String node, VolumeStatus volume) {
+    /**
+     * A node whose own replica is out of sync may restart, because the volume does not depend on that replica. An
+     * unvouched node could keep its replica, or a volume that it uses, out of sync on purpose, so those do not count.
+     */
+    static boolean endangers(String node, VolumeStatus volume, Predicate<String> isVouched) {
         List<VolumeStatus.Copy> copies = Objects.requireNonNullElse(volume.copies(), List.of());
         return volume.phase() != VolumeStatus.Phase.DELETED
                 && (node.equals(volume.usedOn())
                         || copies.stream().anyMatch(copy -> copy.node().equals(node)))
                 && (volume.phase() == VolumeStatus.Phase.UNAVAILABLE
                         || copies.stream()
-                                .anyMatch(copy -> !copy.whole() && !copy.node().equals(node)));
+                                .anyMatch(copy ->
+                                        !copy.whole() && !copy.node().equals(node) && isVouched.test(copy.node())))
+                && (!isVouched.test(node) || isVouched.test(Objects.requireNonNullElse(volume.usedOn(), "")));
     }
 }

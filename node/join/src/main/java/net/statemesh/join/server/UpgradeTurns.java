@@ -50,11 +50,11 @@ final class UpgradeTurns {
     private final ReleaseStore releases;
     private final Turn turn;
 
-    UpgradeTurns(KubernetesClient client, InstantSource clock) {
+    UpgradeTurns(KubernetesClient client, InstantSource clock, boolean isVouched) {
         this.client = client;
         this.clock = clock;
         this.releases = new ReleaseStore(client);
-        this.turn = Turn.ofNodes(client, clock);
+        this.turn = isVouched ? Turn.ofNodes(client, clock) : Turn.ofUnvouchedNodes(client, clock);
     }
 
     UpgradeReport.Response handle(MachineEntry entry, UpgradeReport report, int machinesInZone) {
@@ -80,6 +80,9 @@ final class UpgradeTurns {
             obstacle = Turn.ofControlMachines(client, clock)
                     .holder()
                     .or(turn::holder)
+                    .or(() -> entry.isVouched()
+                            ? Optional.empty()
+                            : Turn.ofNodes(client, clock).holder())
                     .map(UpgradeTurns::busy)
                     .or(() -> report.step() == UpgradeReport.Step.START ? start(machine, target) : Optional.empty());
         }
@@ -115,11 +118,23 @@ final class UpgradeTurns {
     private Optional<String> halt(MachineRelease machine, Versions target) {
         Map<String, String> failures = new HashMap<>();
         for (MachineRelease other : releases.all()) {
-            if (other.role() != Role.CONTROL && hasFailed(other, target) && isInService(other)) {
+            if (other.role() != Role.CONTROL
+                    && hasFailed(other, target)
+                    && isInService(other)
+                    && concerns(machine, other)) {
                 failures.put(operator(other), other.name());
             }
         }
         return UpgradeRules.halt(operator(machine), failures);
+    }
+
+    /** The failure of an unvouched node halts only the nodes of its owner. */
+    private boolean concerns(MachineRelease machine, MachineRelease failed) {
+        return isVouched(failed.name()) || operator(failed).equals(operator(machine));
+    }
+
+    private boolean isVouched(String name) {
+        return name.isEmpty() || new GrantStore(client).isVouched(name);
     }
 
     private boolean hasFailed(MachineRelease machine, Versions target) {
@@ -146,7 +161,8 @@ final class UpgradeTurns {
 
     private Optional<String> endangeredVolume(MachineRelease node) {
         return client.resources(Volume.class).inAnyNamespace().list().getItems().stream()
-                .filter(volume -> volume.getStatus() != null && UpgradeRules.endangers(node.name(), volume.getStatus()))
+                .filter(volume -> volume.getStatus() != null
+                        && UpgradeRules.endangers(node.name(), volume.getStatus(), this::isVouched))
                 .findFirst()
                 .map(volume -> "the volume " + volume.getMetadata().getName() + " is not in sync");
     }

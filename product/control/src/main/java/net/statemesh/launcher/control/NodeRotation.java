@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.join.grant.LastReplicas;
@@ -27,6 +28,11 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
     /** The master needs about three minutes to move a replica to another node. */
     private static final Duration MAX_SPREAD_WAIT = Duration.ofMinutes(5);
 
+    /** Unvouched nodes take turns for this long in total. The remaining ones then change at once. */
+    private static final Duration MAX_UNVOUCHED_TURNS = Duration.ofMinutes(15);
+
+    private static final Duration MAX_UNVOUCHED_WAIT = Duration.ofMinutes(2);
+
     /** Machines take turns if they restart a kubelet or a router. */
     void distribute(String authorities, boolean restartsKubelets) throws IOException {
         MachineTrust trust = new MachineTrust(client, authorities);
@@ -34,7 +40,7 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
         while (true) {
             // Machines can enroll meanwhile.
             List<MachineEntry> behind = steps.get(() -> MachineTrust.members(client)).stream()
-                    .filter(entry -> !trust.isConfirmed(entry) && !handled.contains(entry.name()))
+                    .filter(entry -> entry.isVouched() && !trust.isConfirmed(entry) && !handled.contains(entry.name()))
                     .toList();
             if (behind.isEmpty()) {
                 break;
@@ -45,25 +51,61 @@ record NodeRotation(KubernetesClient client, RotationSteps steps, Set<String> wi
                 }
             }
             for (MachineEntry entry : behind) {
-                update(trust, entry.name(), restartsKubelets);
+                update(trust, entry, restartsKubelets);
                 handled.add(entry.name());
             }
         }
+        updateUnvouched(trust, restartsKubelets);
         for (String name : without) {
             steps.call(() -> trust.request(name));
             steps.progress().done(name, "left out");
         }
     }
 
-    private void update(MachineTrust trust, String name, boolean restartsKubelet) throws IOException {
+    /** An unvouched node can delay the rotation only briefly, and is left out if it does not confirm in time. */
+    private void updateUnvouched(MachineTrust trust, boolean restartsKubelets) throws IOException {
+        Supplier<List<MachineEntry>> behind = () -> MachineTrust.members(client).stream()
+                .filter(entry -> !entry.isVouched() && !trust.isConfirmed(entry) && !without.contains(entry.name()))
+                .toList();
+        List<MachineEntry> asked = steps.get(behind);
+        if (asked.isEmpty()) {
+            return;
+        }
+        long startNanos = System.nanoTime();
+        for (MachineEntry entry : asked) {
+            if (restartsKubelets && System.nanoTime() - startNanos < MAX_UNVOUCHED_TURNS.toNanos()) {
+                update(trust, entry, true);
+            } else {
+                steps.call(() -> trust.request(entry.name()));
+            }
+        }
+        awaitBriefly(
+                "unvouched nodes",
+                MAX_UNVOUCHED_WAIT,
+                _ -> behind.get().stream()
+                        .findFirst()
+                        .map(entry -> entry.name() + " has not confirmed the zone's CAs"));
+        steps.get(behind).forEach(entry -> steps.progress().done(entry.name(), "left out"));
+    }
+
+    private void update(MachineTrust trust, MachineEntry entry, boolean restartsKubelet) throws IOException {
+        String name = entry.name();
         if (restartsKubelet) {
             awaitBriefly(name, MAX_SPREAD_WAIT, _ -> LastReplicas.on(name, client));
         }
         Set<String> ready = restartsKubelet ? steps.get(() -> pods(name, true)) : Set.of();
         steps.call(() -> trust.request(name));
+        Supplier<Optional<String>> missing =
+                () -> trust.isBehind(name) ? Optional.of("it has not confirmed the zone's CAs") : Optional.empty();
+        if (!entry.isVouched()) {
+            awaitBriefly(name, MAX_UNVOUCHED_WAIT, _ -> missing.get());
+            if (steps.get(missing).isPresent()) {
+                return;
+            }
+        }
         steps.await(
                 name,
-                () -> trust.isBehind(name) ? Optional.of("it has not confirmed the zone's CAs") : Optional.empty(),
+                missing::get,
                 "start the machine, and upgrade it if it runs an earlier release",
                 "or go on without it: --without " + name);
         awaitBriefly(
