@@ -172,6 +172,8 @@ public final class Reason {
     public static final String MAINTENANCE = "Maintenance";
     public static final String MAINTENANCE_ENDED = "MaintenanceEnded";
     public static final String REFUSED_BY_OPERATOR = "RefusedByOperator";
+    public static final String NODE_NOT_TRUSTED = "NodeNotTrusted";
+    public static final String CAPACITY_NOT_PROVEN = "CapacityNotProven";
     public static final String UNCORDONED = "Uncordoned";
     public static final String NODE_ELECTED = "NodeElected";
     public static final String NODE_NOT_ELECTED = "NodeNotElected";

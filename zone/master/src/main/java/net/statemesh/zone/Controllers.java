@@ -179,6 +179,7 @@ final class Controllers implements AutoCloseable {
                 cache, new Bindings(guarded, events, clock), seats, config.onlyScheduler() || runsWorkloads));
         scheduler.follow(view.settings());
         parts.keep(scheduler.followPrices(guarded));
+        parts.keep(scheduler.followLoads(guarded));
         parts.keep(Daemon.start(
                 "rebalancer",
                 Set.of(KubernetesClientException.class),

@@ -61,6 +61,7 @@ import net.statemesh.cli.projects.PruneImages;
 import net.statemesh.cli.projects.ResumeProject;
 import net.statemesh.cli.projects.ShowUsage;
 import net.statemesh.cli.projects.SuspendProject;
+import net.statemesh.cli.projects.TrustProject;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.regions.RegionCommands;
 import net.statemesh.cli.status.ShowStatus;
@@ -120,6 +121,7 @@ public final class StandardCommands implements CommandCatalog {
             leaf("default-quota", "Show or change the quota of new projects.", DefaultQuota::new),
             leaf("suspend", "Stop a project's workloads, routes and buckets.", SuspendProject::new),
             leaf("resume", "Lift the suspension of a project.", ResumeProject::new),
+            leaf("trust", "Choose the lowest trust tier of a project's nodes.", TrustProject::new),
             leaf("delete", "Delete a project and everything in it.", DeleteProject::new));
 
     private static final CommandEntry.Group TOKENS = group(

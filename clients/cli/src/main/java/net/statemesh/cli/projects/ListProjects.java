@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import net.statemesh.api.project.ProjectTrust;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
@@ -66,6 +67,8 @@ public final class ListProjects implements Callable<Integer> {
                         Column.of("APPS", project -> usage(project, "applications")),
                         Column.wide("PODS", project -> usage(project, "pods")),
                         Column.wide("PRIORITY", project -> text(project, "/spec/highestPriority", "Normal")),
+                        Column.wide(
+                                "TRUST", project -> TrustProject.tierOf(project).word()),
                         Column.of("OWNER", project -> text(project, "/spec/owner", "-")),
                         Column.of("AGE", project -> Ages.since(text(project, "/metadata/creationTimestamp", ""), now))),
                 ListProjects::name,
@@ -90,7 +93,7 @@ public final class ListProjects implements Callable<Integer> {
         document.set("quota", orEmpty(project.at("/spec/quota")));
         document.set("usage", orEmpty(project.at("/status/usage")));
         document.put("created", text(project, "/metadata/creationTimestamp", ""));
-        Stream.of("isolation", "suspension")
+        Stream.of("isolation", "suspension", ProjectTrust.FIELD)
                 .filter(project.path("spec")::has)
                 .forEach(field -> document.set(field, project.path("spec").get(field)));
         return document;

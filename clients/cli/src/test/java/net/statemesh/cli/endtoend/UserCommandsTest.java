@@ -168,6 +168,17 @@ class UserCommandsTest extends EndToEndFixture {
     }
 
     @Test
+    void trustTierIsSetWithAWarning() {
+        ok(login(add("tia", "batch")));
+        assertThat(user("projects", "trust", "batch", "measured").err()).contains("once the zone has been opened");
+        assertThat(run("projects", "trust", "batch", "any").err()).contains("vouched, measured or probation");
+        assertThat(run("projects", "trust", "batch", "measured").err()).contains("can read the Secrets");
+        assertThat(ok(run("projects", "create", "batch", "--isolation", "auto", "-o", "json")))
+                .contains("measured");
+        assertThat(run("projects", "trust", "batch", "vouched").err()).contains("Replace the Secrets");
+    }
+
+    @Test
     void isolationThatNoNodeOffersIsNamed() {
         assertThat(run("projects", "create", "boxed", "--isolation", "auto").err())
                 .contains("created")

@@ -44,6 +44,10 @@ class NodeEventsTest implements IsolatedScenario {
 
     @Test
     void nodeWritesBoundedEventsAboutItsOwnObjects(@TempDir Path folder) throws Exception {
+        runWithBinaries(NodeEventsTest.class, folder);
+    }
+
+    static void runWithBinaries(Class<? extends IsolatedScenario> scenario, Path folder) throws Exception {
         Files.createSymbolicLink(
                 folder.resolve("binaries"),
                 new UpstreamInstaller(folder.resolve("upstream"), _ -> {})
@@ -51,12 +55,12 @@ class NodeEventsTest implements IsolatedScenario {
                                 ControlVersions.PROGRAMS,
                                 Optional.ofNullable(System.getProperty("statemesh.binaries"))
                                         .map(Path::of)));
-        IsolatedScenario.run(NodeEventsTest.class, folder);
+        IsolatedScenario.run(scenario, folder);
     }
 
     @Override
     public void perform(Path folder) throws Exception {
-        ControlMachine machine = startApiServer(folder);
+        ControlMachine machine = startApiServer(this, folder);
         KubernetesClient admin = machine.administrator();
         await().ignoreExceptions()
                 .untilAsserted(() -> admin.raw(
@@ -120,9 +124,9 @@ class NodeEventsTest implements IsolatedScenario {
                 .contains("uid");
     }
 
-    private ControlMachine startApiServer(Path folder) throws IOException {
+    static ControlMachine startApiServer(IsolatedScenario scenario, Path folder) throws IOException {
         ControlMember self = ControlMember.numbered("control-1", 1, "192.0.2.1", ZoneAddresses.DEFAULT);
-        shell("ip address add 192.0.2.1 dev lo");
+        scenario.shell("ip address add 192.0.2.1 dev lo");
         ControlRecord record = new ControlRecord(
                 ControlRecord.FORMAT,
                 ControlRecord.Phase.CREATING,
@@ -137,9 +141,9 @@ class NodeEventsTest implements IsolatedScenario {
         ControlProgress progress = new ControlProgress(_ -> {}, _ -> {}, Duration.ofMinutes(2));
         new ControlPlane(null, _ -> List.of(), progress, Clock.systemUTC()).issueCertificates(machine);
         new Revocations(machine).file().deny(Set.of());
-        start(machine.etcd().configure(true, Map.of()).command());
+        scenario.start(machine.etcd().configure(true, Map.of()).command());
         ApiServerComponent api = new ApiServerComponent(machine);
-        Process server = start(api.configure().command());
+        Process server = scenario.start(api.configure().command());
         await().pollInterval(Duration.ofSeconds(1))
                 .failFast(() -> !server.isAlive())
                 .until(() -> api.missing().isEmpty());

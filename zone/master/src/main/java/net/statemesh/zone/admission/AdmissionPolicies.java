@@ -45,6 +45,7 @@ public final class AdmissionPolicies {
                                 WorkloadPolicies.services(),
                                 ApiObjectPolicy.policy(),
                                 RetiredNamesPolicy.policy(),
+                                ProjectTrustPolicy.policy(),
                                 WorkloadPolicies.images(zone.registry())))
                 .toList();
     }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,6 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class SchedulingController implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration PRICE_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration LOAD_INTERVAL = Duration.ofSeconds(30);
     private static final Logger LOG = LoggerFactory.getLogger(SchedulingController.class);
 
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
@@ -128,9 +130,20 @@ public final class SchedulingController implements AutoCloseable {
         });
     }
 
+    /** Polls the load of the nodes in a zone that has been opened, until the result is closed. */
+    public Daemon followLoads(KubernetesClient client) {
+        return Daemon.start("node-loads", Set.of(), () -> {
+            if (cache.wasOpened()) {
+                Map<String, Double> loads = NodeLoads.read(client, cache);
+                locked(() -> core.reportLoads(loads));
+            }
+            return LOAD_INTERVAL;
+        });
+    }
+
     /** Returns whether a replacement of this bound pod would now spread its application more evenly. */
     public boolean wouldSpread(Pod pod) {
-        PodRequest request = PodRequest.of(pod, profile(pod.getMetadata().getNamespace()));
+        PodRequest request = request(pod);
         lock.lock();
         try {
             return core.wouldSpread(request, pod.getSpec().getNodeName());
@@ -140,7 +153,7 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     private boolean wouldSupport(Pod pod) {
-        PodRequest request = PodRequest.of(pod, profile(pod.getMetadata().getNamespace()));
+        PodRequest request = request(pod);
         lock.lock();
         try {
             return !closed && core.wouldSupport(request, nowMillis());
@@ -195,7 +208,13 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     private void failed(PodRequest pod) {
-        locked(() -> core.bindFailed(pod, nowMillis()));
+        locked(() -> {
+            core.bindFailed(pod, nowMillis());
+            // The core ignores changes of the project while the pod is being bound.
+            Optional.ofNullable(cache.pods().getIndexer().getByKey(pod.key()))
+                    .filter(this::isOurs)
+                    .ifPresent(this::podChanged);
+        });
     }
 
     private void notReported(PodRequest pod) {
@@ -221,9 +240,8 @@ public final class SchedulingController implements AutoCloseable {
     }
 
     private void podChanged(Pod pod) {
-        ObjectKey key = ObjectKey.of(pod);
         if (isOurs(pod)) {
-            PodRequest wanted = PodRequest.of(pod, profile(key.namespace()));
+            PodRequest wanted = request(pod);
             String nominated = pod.getStatus() == null ? null : pod.getStatus().getNominatedNodeName();
             locked(() -> core.want(wanted, nominated, nowMillis()));
         } else if (pod.getSpec().getNodeName() == null) {
@@ -249,11 +267,15 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> core.floor(ObjectKey.of(application).toString(), 0));
     }
 
-    /** Updates the project's pending pods, because its profile determines their nodes. */
+    /** Updates the project's pending pods, because its profile and trust tier determine their nodes. */
     private void projectChanged(Project project) {
         cache.podsOfProject(project.getMetadata().getName()).stream()
                 .filter(this::isOurs)
                 .forEach(this::podChanged);
+    }
+
+    private PodRequest request(Pod pod) {
+        return PodRequest.of(pod, profile(pod.getMetadata().getNamespace()), cache.projectTrust(pod));
     }
 
     private Profile profile(String project) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.binding;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -9,10 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.scheduler.Decision;
 import net.statemesh.zone.scheduler.PlacedPod;
 import net.statemesh.zone.scheduler.PodRequest;
+import net.statemesh.zone.scheduler.PodTrust;
 import net.statemesh.zone.scheduler.Preemption;
 import net.statemesh.zone.scheduler.Step;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +82,7 @@ final class StepWriters {
     private void bind(PodRequest pod, Decision decision) {
         String node = decision.node().orElseThrow();
         Pod seen = current(pod.key(), pod.uid());
-        if (seen == null) {
+        if (seen == null || !isTrusted(node, seen)) {
             notBound.accept(pod);
             return;
         }
@@ -92,6 +95,12 @@ final class StepWriters {
                     .log("pod={} was not bound to node={}, will be tried again: {}", pod.key(), node, e.toString());
             notBound.accept(pod);
         }
+    }
+
+    /** The tier of the node or the project may have changed since the decision. */
+    private boolean isTrusted(String name, Pod pod) {
+        Node node = cache.nodes().getIndexer().getByKey(name);
+        return node != null && TrustTier.of(node).isAtLeast(PodTrust.required(pod, cache.projectTrust(pod)));
     }
 
     private void reportUnschedulable(PodRequest pod, Step.Wait wait) {

@@ -33,8 +33,11 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.files.FileSystem;
+import net.statemesh.api.node.OpenTerms;
 import net.statemesh.api.node.OperatorSettings;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectTrust;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.zone.install.ZoneManifests;
@@ -255,6 +258,18 @@ public final class ZoneCache implements AutoCloseable {
     /** Whether the zone runs on the upstream Kubernetes of {@code zone create}. */
     public boolean isDedicatedCluster() {
         return hasEngine(ZoneManifests.DEDICATED_ENGINE);
+    }
+
+    /** Whether the zone accepts, or has accepted, nodes without an invitation. */
+    public boolean wasOpened() {
+        return isDedicatedCluster()
+                && settings.getStore().list().stream()
+                        .anyMatch(map -> OpenTerms.of(map).isPresent());
+    }
+
+    /** Returns the lowest tier that the pod's project accepts, which is the highest tier outside of projects. */
+    public TrustTier projectTrust(Pod pod) {
+        return ProjectTrust.of(projects.getIndexer().getByKey(pod.getMetadata().getNamespace()));
     }
 
     /** Whether the master reconciles Deployments and the other workload kinds, and schedules all pods. */

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodePause;
 import net.statemesh.api.node.NodeSet;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ServerSideApply;
@@ -87,19 +89,26 @@ public final class ElectionController implements AutoCloseable {
             }
             return PAUSE;
         }
-        Map<String, String> keys = cache.nodes().getIndexer().list().stream()
+        List<Node> nodes = cache.nodes().getIndexer().list();
+        Set<String> vouched = nodes.stream()
+                .filter(node -> TrustTier.of(node) == TrustTier.VOUCHED)
+                .map(node -> node.getMetadata().getName())
+                .collect(Collectors.toSet());
+        Map<String, String> keys = nodes.stream()
                 .map(Node::getMetadata)
                 .collect(Collectors.toMap(
                         ObjectMeta::getName, node -> node.getLabels().getOrDefault(Labels.NODE_KEY, "")));
         Map<String, Instant> pauses = new HashMap<>();
         // Elsewhere, a node could write the condition itself.
         if (cache.isDedicatedCluster()) {
-            for (Node node : cache.nodes().getIndexer().list()) {
+            for (Node node : nodes) {
                 NodePause.excusedSince(node)
                         .ifPresent(since -> pauses.put(node.getMetadata().getName(), since));
             }
         }
-        source.read(zone, keys, pauses, seats.current()).ifPresent(this::consider);
+        source.read(zone, keys, pauses, seats.current())
+                .map(read -> VouchedSeats.protect(read, vouched, seats.current()))
+                .ifPresent(this::consider);
         return PAUSE.plus(PAUSE_PER_NODE.multipliedBy(keys.size()));
     }
 

@@ -41,6 +41,9 @@ final class WorkloadPermissions {
         List<PolicyRule> rules = new ArrayList<>(of(role));
         if (role.equals(Roles.MASTER)) {
             rules.add(Roles.rule("", "nodes/stats", "get"));
+            rules.add(Roles.rule(Roles.METRICS, "nodes", "list"));
+            // The master grants this to the members of a project, whom an admission policy restricts.
+            rules.add(Roles.rule(ApiGroup.GROUP, "projects", "patch"));
             // OwnerReferencesPermissionEnforcement requires these for blockOwnerDeletion.
             rules.add(Roles.rule(
                     APPS,

@@ -81,7 +81,11 @@ final class ProjectAccess implements AutoCloseable {
     void reconcile(String project, ProjectObjects wanted) {
         objects.keepBinding(
                 consoleBindings, wanted.consoleBinding(), new ObjectKey(project, ConsoleNames.MEMBERS_ROLE).toString());
-        objects.keep(readerRoles, wanted.readerRole(), wanted.readerName(), ClusterRole::getRules);
+        objects.keep(
+                readerRoles,
+                cache.wasOpened() ? wanted.readerRoleWithTrust() : wanted.readerRole(),
+                wanted.readerName(),
+                ClusterRole::getRules);
         objects.keep(readerBindings, wanted.readerBinding(), wanted.readerName(), ClusterRoleBinding::getSubjects);
         for (Role role : ConsistentIndex.read(releaseRoles.getIndexer(), Cache.NAMESPACE_INDEX, project)) {
             List<PolicyRule> rules = releaseRules(

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.node.OpenTerms;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.queue.WorkQueue;
@@ -32,6 +33,16 @@ public final class ProjectTriggers {
         onAny(
                 cache.applications(),
                 application -> soon.accept(application.getMetadata().getNamespace()));
+        // Owners can choose a trust tier once the zone has been opened.
+        cache.settings()
+                .addEventHandler(ChangeHandler.comparing(
+                        (before, after) -> {
+                            if (OpenTerms.of(before).isPresent()
+                                    != OpenTerms.of(after).isPresent()) {
+                                cache.projects().getIndexer().listKeys().forEach(queue::add);
+                            }
+                        },
+                        _ -> {}));
         // Changes to network rules are not delayed.
         cache.applications()
                 .addEventHandler(ChangeHandler.comparing(

@@ -19,6 +19,8 @@ final class ApplicationIndex {
     /** The size of the LRU cache of selections. An evicted one is recounted on its next use. */
     private static final int MAX_SELECTIONS = 128;
 
+    private record InGroup(String application, String group) {}
+
     private record Located(PlacedPod pod, NodeFacts node) {}
 
     /** Counts by kind and value of the domain. */
@@ -47,6 +49,7 @@ final class ApplicationIndex {
     private final Map<String, Counts> replicas = new HashMap<>();
     private final Map<String, Counts> repelled = new HashMap<>();
     private final Map<String, Integer> staying = new HashMap<>();
+    private final Map<InGroup, Integer> stayingInGroup = new HashMap<>();
     private final Map<String, Located> pods = new HashMap<>();
     private final LinkedHashMap<Selection, Counts> selected = new LinkedHashMap<>();
     /** The selections among the keys of {@link #repelled}. */
@@ -110,6 +113,14 @@ final class ApplicationIndex {
         return staying.getOrDefault(application, 0);
     }
 
+    /** Returns the replicas that are not terminating on a node and the nodes that are related to it. */
+    int stayingAround(String application, NodeState node) {
+        String group = node.facts().assessment().group();
+        return group.isEmpty()
+                ? node.replicasOf(application)
+                : stayingInGroup.getOrDefault(new InGroup(application, group), 0);
+    }
+
     /** Returns a canonical text of the state. */
     String fingerprint() {
         return text(replicas) + text(repelled) + new TreeMap<>(staying);
@@ -139,6 +150,12 @@ final class ApplicationIndex {
         }
         selected.forEach((selection, counts) -> count(selection, counts, pod, node, by));
         if (!pod.ending()) {
+            if (!node.assessment().group().isEmpty()) {
+                stayingInGroup.merge(
+                        new InGroup(pod.application(), node.assessment().group()),
+                        by,
+                        (before, more) -> before + more == 0 ? null : before + more);
+            }
             staying.merge(pod.application(), by, (before, more) -> before + more == 0 ? null : before + more);
         }
     }

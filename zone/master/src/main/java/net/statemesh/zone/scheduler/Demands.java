@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.node.RuntimeFeature;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 
 /**
@@ -17,6 +18,7 @@ import net.statemesh.api.project.Profile;
  * @param project the pod's namespace, which the ledger's cache key leaves empty if no node is reserved for it
  * @param terms the required node affinity; one must match unless there are none
  * @param unknown descriptions of the pod's unsupported rules
+ * @param trust the lowest tier that its node may have
  */
 record Demands(
         String project,
@@ -26,7 +28,8 @@ record Demands(
         List<Toleration> tolerations,
         List<String> unknown,
         Set<RuntimeFeature> runtime,
-        PodTraits traits) {
+        PodTraits traits,
+        TrustTier trust) {
     /** Drops what no node depends on, so that pods of different projects share a cache entry. */
     Demands reduced(boolean keepsProject, Set<String> refusedAnywhere) {
         Set<String> names = refusedAnywhere.isEmpty()
@@ -40,10 +43,11 @@ record Demands(
                 tolerations,
                 unknown,
                 runtime,
-                new PodTraits(names, traits.isolation()));
+                new PodTraits(names, traits.isolation()),
+                trust);
     }
 
     Demands onAnyRuntime() {
-        return new Demands(project, profile, nodeSelector, terms, tolerations, unknown, Set.of(), traits);
+        return new Demands(project, profile, nodeSelector, terms, tolerations, unknown, Set.of(), traits, trust);
     }
 }

@@ -11,6 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class IsolationFilters {
     private IsolationFilters() {}
 
+    /** No toleration passes this filter. */
+    static @Nullable String trust(Demands pod, NodeFacts node) {
+        return node.tier().isAtLeast(pod.trust())
+                ? null
+                : "below the trust tier " + pod.trust().word();
+    }
+
     /** A node that is reserved for a project takes only that project's pods. */
     static @Nullable String project(Demands pod, NodeFacts node) {
         String owner = node.labels().get(Labels.NODE_PROJECT);

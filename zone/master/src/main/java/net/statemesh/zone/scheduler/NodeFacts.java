@@ -22,6 +22,7 @@ import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.price.PriceList;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +48,44 @@ public record NodeFacts(
         String soleProject,
         double discount,
         Set<RuntimeFeature> runtime,
-        OperatorSettings operator) {
+        OperatorSettings operator,
+        Assessment assessment) {
     /** The pressure conditions and their display names. */
     private static final Map<String, String> PRESSURES =
             Map.of("MemoryPressure", "memory", "DiskPressure", "disk", "PIDPressure", "process ids");
+
+    public NodeFacts(
+            String name,
+            Map<String, String> labels,
+            boolean ready,
+            Set<String> pressures,
+            boolean cordoned,
+            String cordonedBy,
+            List<Taint> taints,
+            Resources allocatable,
+            Set<String> images,
+            Seat seat,
+            String soleProject,
+            double discount,
+            Set<RuntimeFeature> runtime,
+            OperatorSettings operator) {
+        this(
+                name,
+                labels,
+                ready,
+                pressures,
+                cordoned,
+                cordonedBy,
+                taints,
+                allocatable,
+                images,
+                seat,
+                soleProject,
+                discount,
+                runtime,
+                operator,
+                Assessment.NONE);
+    }
 
     public NodeFacts(
             String name,
@@ -152,10 +187,16 @@ public record NodeFacts(
     }
 
     static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, PriceList prices) {
-        return of(node, seat, allowUnisolated, prices, OperatorSettings.NONE);
+        return of(node, seat, allowUnisolated, prices, OperatorSettings.NONE, Assessment.NONE);
     }
 
-    static NodeFacts of(Node node, Seat seat, boolean allowUnisolated, PriceList prices, OperatorSettings operator) {
+    static NodeFacts of(
+            Node node,
+            Seat seat,
+            boolean allowUnisolated,
+            PriceList prices,
+            OperatorSettings operator,
+            Assessment assessment) {
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeUse use = NodeUse.of(node);
@@ -168,18 +209,46 @@ public record NodeFacts(
                 !use.isOpen(),
                 use.cordonedBy(),
                 List.copyOf(spec.getTaints()),
-                allocatable(status),
+                TrustTier.of(node) == TrustTier.VOUCHED ? allocatable(status) : assessment.usable(allocatable(status)),
                 images(status),
                 seat,
                 !allowUnisolated && NodeIsolation.isMissing(node) ? NodeIsolation.soleProject(node) : "",
                 Discount.of(node, prices),
                 RuntimeFeature.offeredBy(node),
-                operator);
+                operator,
+                assessment);
     }
 
-    /** Returns the node's value for this domain, or null if it lacks the label. */
+    NodeFacts inGroup(String group) {
+        return new NodeFacts(
+                name,
+                labels,
+                ready,
+                pressures,
+                cordoned,
+                cordonedBy,
+                taints,
+                allocatable,
+                images,
+                seat,
+                soleProject,
+                discount,
+                runtime,
+                operator,
+                assessment.inGroup(group));
+    }
+
+    TrustTier tier() {
+        return labels.containsKey(TrustTier.LABEL) ? TrustTier.ofNodeLabels(labels) : TrustTier.VOUCHED;
+    }
+
+    /** Returns the node's value for this domain, or null if it lacks the label. Related nodes have one operator. */
     @Nullable
     String domain(Domain kind) {
+        if (kind == Domain.OPERATOR && !assessment.group().isEmpty()) {
+            // No label value has a space.
+            return "related to " + assessment.group();
+        }
         return kind == Domain.NODE ? name : labels.get(kind.label());
     }
 

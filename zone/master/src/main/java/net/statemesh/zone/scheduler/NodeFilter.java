@@ -20,6 +20,8 @@ record NodeFilter(String name, Check check) {
     static final List<NodeFilter> ALL = List.of(
             new NodeFilter("NodeReady", NodeFilters::ready),
             new NodeFilter("Elected", NodeFilters::elected),
+            new NodeFilter("Trust", IsolationFilters::trust),
+            new NodeFilter("Challenges", NodeFilters::proven),
             new NodeFilter("Pressure", NodeFilters::withoutPressure),
             new NodeFilter("Cordon", NodeFilters::notCordoned),
             new NodeFilter("Taints", NodeFilters::tolerated),

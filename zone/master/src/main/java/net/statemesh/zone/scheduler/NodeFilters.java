@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
 import org.jspecify.annotations.Nullable;
 
 /** The filters that decide whether a node accepts pods at all. */
@@ -26,6 +27,16 @@ final class NodeFilters {
     static @Nullable String elected(Demands pod, NodeFacts node) {
         Seat.State state = node.seat().state();
         return state.takesWork() ? null : state.words();
+    }
+
+    static @Nullable String proven(Demands pod, NodeFacts node) {
+        if (node.tier() == TrustTier.VOUCHED) {
+            return null;
+        }
+        if (node.assessment().failing()) {
+            return "failing capacity challenges";
+        }
+        return node.assessment().provenCpuMillis() > 0 ? null : "lack proven capacity";
     }
 
     static @Nullable String withoutPressure(Demands pod, NodeFacts node) {
@@ -50,7 +61,9 @@ final class NodeFilters {
 
     static @Nullable String tolerated(Demands pod, NodeFacts node) {
         for (Taint taint : node.taints()) {
-            if (KEEP_OFF.contains(taint.getEffect()) && !isTolerated(pod, taint)) {
+            // The filter Trust decides about unvouched nodes.
+            boolean marksTier = TrustTier.TAINT.equals(taint.getKey()) && node.tier() != TrustTier.VOUCHED;
+            if (!marksTier && KEEP_OFF.contains(taint.getEffect()) && !isTolerated(pod, taint)) {
                 return "tainted " + taint.getKey() + ":" + taint.getEffect();
             }
         }

@@ -68,6 +68,10 @@ public final class NodeLedger {
         return true;
     }
 
+    void reportLoads(Map<String, Double> loads) {
+        nodes.forEach((name, node) -> node.reportLoad(loads.getOrDefault(name, 0.0)));
+    }
+
     public void removeNode(String name) {
         NodeState state = nodes.get(name);
         if (state == null) {

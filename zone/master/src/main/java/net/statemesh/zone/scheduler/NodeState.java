@@ -13,6 +13,7 @@ final class NodeState {
     private NodeFacts facts;
     private boolean known;
     private Resources free;
+    private double reportedLoad;
     private final TreeMap<String, PlacedPod> pods = new TreeMap<>();
     private final Map<String, Integer> replicas = new HashMap<>();
     private final TreeMap<String, PlacedPod> nominated = new TreeMap<>();
@@ -50,6 +51,7 @@ final class NodeState {
     void forget() {
         facts = NodeFacts.unknown(name());
         known = false;
+        reportedLoad = 0;
         count();
     }
 
@@ -79,6 +81,15 @@ final class NodeState {
 
     boolean isEmpty() {
         return pods.isEmpty() && nominated.isEmpty();
+    }
+
+    void reportLoad(double share) {
+        reportedLoad = Assessment.share(share);
+    }
+
+    /** Returns the load from 0 to 1. The node's own report counts only if it is worse than what the zone observes. */
+    double load() {
+        return Math.max(reportedLoad, facts.assessment().slowness());
     }
 
     Resources free() {

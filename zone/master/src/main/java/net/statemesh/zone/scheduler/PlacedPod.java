@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.node.NodeStanding;
 
 /**
  * A pod that reserves capacity on a node.
@@ -59,6 +60,11 @@ public record PlacedPod(
                 false,
                 required(pod.apart()),
                 pod.labels());
+    }
+
+    /** Challenges run on unreserved capacity, and reserve none themselves. */
+    static boolean isChallenge(Pod pod) {
+        return NodeStanding.CHALLENGE_NAMESPACE.equals(pod.getMetadata().getNamespace());
     }
 
     PlacedPod asEnding(boolean told) {

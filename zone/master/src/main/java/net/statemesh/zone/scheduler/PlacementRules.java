@@ -20,6 +20,7 @@ import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.PodTraits;
 import net.statemesh.api.node.RuntimeFeature;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ final class PlacementRules {
         return rules;
     }
 
-    Demands demands(Profile profile) {
+    Demands demands(Profile profile, TrustTier ofProject) {
         PodSpec spec = pod.getSpec();
         return new Demands(
                 pod.getMetadata().getNamespace(),
@@ -58,7 +59,8 @@ final class PlacementRules {
                 Objects.requireNonNullElse(spec.getTolerations(), List.of()),
                 List.copyOf(unknown),
                 RuntimeFeature.neededBy(pod),
-                PodTraits.of(pod));
+                PodTraits.of(pod),
+                PodTrust.required(pod, ofProject));
     }
 
     List<SpreadRule> spread() {

@@ -12,6 +12,7 @@ import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Placement;
 import net.statemesh.api.application.Priority;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.zone.plan.application.Allowance;
@@ -91,11 +92,15 @@ public record PodRequest(
     }
 
     public static PodRequest of(Pod pod, Profile profile) {
+        return of(pod, profile, TrustTier.VOUCHED);
+    }
+
+    public static PodRequest of(Pod pod, Profile profile, TrustTier ofProject) {
         PlacementRules rules = PlacementRules.of(pod);
         return new PodRequest(
                 pod.getMetadata().getUid(),
                 pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName(),
-                rules.demands(profile),
+                rules.demands(profile, ofProject),
                 application(pod),
                 reserved(pod),
                 priority(pod),

@@ -23,8 +23,9 @@ public final class Scheduler {
     public static Decision decide(PodRequest pod, NodeLedger ledger) {
         Search search = new Search(pod, ledger).run();
         List<Scored> scored = new ArrayList<>(search.fitting().size());
+        Penalties penalties = new Penalties(pod, search.fitting(), search.around());
         for (NodeState node : search.fitting()) {
-            scored.add(new Scored(node, Score.total(pod, node, search.around())));
+            scored.add(new Scored(node, Score.total(pod, node, search.around()) * penalties.factor(node)));
         }
         scored.sort(Scored.BEST_FIRST);
         Optional<String> chosen = scored.isEmpty()

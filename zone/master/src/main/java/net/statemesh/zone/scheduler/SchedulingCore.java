@@ -32,6 +32,7 @@ public final class SchedulingCore {
     private final Map<String, Waiting> waiting = new HashMap<>();
     private final Gangs gangs = new Gangs();
     private final Forecast forecast = new Forecast();
+    private final Assessments assessments = new Assessments();
     private PriceList priceList = PriceList.NONE;
 
     /** Sets the cap for the price offers that later calls of {@code putNode} pass, and returns whether it changed. */
@@ -47,20 +48,20 @@ public final class SchedulingCore {
     }
 
     public void putNode(Node node, long nowMillis) {
-        put(NodeFacts.of(node), nowMillis);
+        putNode(node, Seat.WITHOUT_ELECTIONS, nowMillis);
     }
 
     public void putNode(Node node, Seat seat, long nowMillis) {
-        put(NodeFacts.of(node, seat), nowMillis);
+        putNode(node, seat, false, nowMillis);
     }
 
     /** Updates a node. {@code allowUnisolated} lets nodes without network policy enforcement serve all projects. */
     public void putNode(Node node, Seat seat, boolean allowUnisolated, long nowMillis) {
-        put(NodeFacts.of(node, seat, allowUnisolated, priceList), nowMillis);
+        putNode(node, seat, allowUnisolated, OperatorSettings.NONE, nowMillis);
     }
 
     public void putNode(Node node, Seat seat, boolean allowUnisolated, OperatorSettings operator, long nowMillis) {
-        put(NodeFacts.of(node, seat, allowUnisolated, priceList, operator), nowMillis);
+        put(NodeFacts.of(node, seat, allowUnisolated, priceList, operator, assessments.put(node)), nowMillis);
     }
 
     void put(NodeFacts node, long nowMillis) {
@@ -69,14 +70,20 @@ public final class SchedulingCore {
         }
     }
 
+    /** Sets the load, from 0 to 1, that each node reports of itself. It replaces all earlier reports. */
+    public void reportLoads(Map<String, Double> loads) {
+        ledger.reportLoads(loads);
+    }
+
     public void removeNode(String name, long nowMillis) {
         ledger.removeNode(name);
+        assessments.remove(name);
         wake(Waiting::refusedForOthers, nowMillis);
     }
 
     /** Records a bound or finished pod. */
     public void putPod(Pod pod, long nowMillis) {
-        if (StatusConditions.isFinished(pod)) {
+        if (StatusConditions.isFinished(pod) || PlacedPod.isChallenge(pod)) {
             removePod(
                     pod.getMetadata().getUid(),
                     pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName(),
@@ -159,19 +166,21 @@ public final class SchedulingCore {
 
     /** Returns whether a replacement of a pod on this node would now spread its application more evenly. It reserves nothing. */
     public boolean wouldSpread(PodRequest pod, String node) {
+        assessments.regroup(ledger);
         int here = ledger.node(node)
-                .map(state -> state.replicasOf(pod.application()))
+                .map(state -> ledger.applications().stayingAround(pod.application(), state))
                 .orElse(0);
         return pod.policy() == Policy.SPREADING
                 && Scheduler.decide(pod, ledger)
                         .node()
                         .flatMap(ledger::node)
-                        .filter(target -> target.replicasOf(pod.application()) + 1 < here)
+                        .filter(target -> ledger.applications().stayingAround(pod.application(), target) + 1 < here)
                         .isPresent();
     }
 
     /** Returns whether the node that is best for a pod which is about to be created supports its isolation. */
     public boolean wouldSupport(PodRequest pod, long nowMillis) {
+        assessments.regroup(ledger);
         return forecast.supports(pod, ledger, nowMillis);
     }
 
@@ -198,6 +207,7 @@ public final class SchedulingCore {
     }
 
     private Optional<Step> decide(Waiting waits, long nowMillis) {
+        assessments.regroup(ledger);
         try {
             return waits.pod().gang() == null
                     ? Optional.of(schedulePod(waits, nowMillis))

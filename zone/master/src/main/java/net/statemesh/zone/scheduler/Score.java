@@ -56,9 +56,11 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
             (pod, node) -> !(pod.near().isEmpty() && pod.apart().isEmpty()),
             (pod, node, around) -> around.neighbourRate(node.facts()));
 
+    private static final Score SPREAD =
+            new Score("Spread", 3, Score::always, (pod, node, around) -> 1 / (1 + around.crowding(node)));
+
     private static final List<Score> SPREADING = List.of(
-            new Score(
-                    "Spread", 3, Score::always, (pod, node, around) -> 1.0 / (1 + node.replicasOf(pod.application()))),
+            SPREAD,
             new Score("LeastLoaded", 2, Score::always, (pod, node, around) -> free(pod, node)),
             TOWER_HEIGHT,
             VOLUME_LOCALITY,
@@ -87,12 +89,27 @@ record Score(String name, double weight, BiPredicate<PodRequest, NodeState> appl
         return mean + (1 - mean) * PRICE_WEIGHT * node.facts().discount();
     }
 
+    /** Returns the weighted sum of the scores that keep replicas apart. */
+    static double spreading(PodRequest pod, NodeState node, TopologyRules around) {
+        return (pod.policy() == Policy.SPREADING ? SPREAD.weighted(pod, node, around) : 0)
+                + SPREAD_RULES.weighted(pod, node, around)
+                + NEIGHBOURS.weighted(pod, node, around);
+    }
+
+    private double weighted(PodRequest pod, NodeState node, TopologyRules around) {
+        return weight * rate.of(pod, node, around);
+    }
+
     static Map<String, Double> rates(PodRequest pod, NodeState node, TopologyRules around) {
         Map<String, Double> rates = new LinkedHashMap<>();
         for (Score score : of(pod.policy())) {
             if (score.applies.test(pod, node)) {
                 rates.put(score.name, score.rate.of(pod, node, around));
             }
+        }
+        if (node.facts().assessment().observed() || node.load() > 0) {
+            rates.put("MeasuredLoad", 1 - node.load());
+            rates.put("Reputation", node.facts().assessment().reputation());
         }
         if (node.facts().discount() > 0) {
             rates.put("Price", node.facts().discount());

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.stream.Stream;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 
 /**
@@ -23,7 +24,11 @@ public final class Suitability {
     private final Demands demands;
 
     public Suitability(Pod pod, Profile profile) {
-        this.demands = PlacementRules.of(pod).demands(profile);
+        this(pod, profile, TrustTier.VOUCHED);
+    }
+
+    public Suitability(Pod pod, Profile profile, TrustTier ofProject) {
+        this.demands = PlacementRules.of(pod).demands(profile, ofProject);
     }
 
     /** {@code seat} is the node's election status. An expelled node, such as a jailed one, must run no pod. */
@@ -33,6 +38,7 @@ public final class Suitability {
                         RequirementFilters::selector,
                         RequirementFilters::affinity,
                         IsolationFilters::project,
+                        IsolationFilters::trust,
                         IsolationFilters::profile)
                 .allMatch(check -> check.refuse(demands, facts) == null);
         if (!belongs || seat.state().isExpelled() || NodeFilters.expels(demands, facts)) {

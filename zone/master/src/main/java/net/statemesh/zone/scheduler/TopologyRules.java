@@ -95,6 +95,14 @@ final class TopologyRules {
         return !repelled.isEmpty() && isRepelling(node) ? "near replicas that keep this application apart" : null;
     }
 
+    /** Returns the application's replicas on the node and on related nodes. A replica on the node itself counts a little more. */
+    double crowding(NodeState node) {
+        int own = node.replicasOf(pod.application());
+        return node.facts().assessment().group().isEmpty()
+                ? own
+                : applications.stayingAround(pod.application(), node) + own / (own + 1.0);
+    }
+
     /** Rates the node from 0 to 1 by its worst spread rule. */
     double spreadRate(NodeFacts node) {
         double worst = 1;

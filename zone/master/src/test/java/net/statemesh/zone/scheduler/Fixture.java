@@ -15,6 +15,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.node.PodTraits;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 import org.jspecify.annotations.Nullable;
 
@@ -228,7 +229,8 @@ final class Fixture {
                             List.copyOf(tolerations),
                             List.of(),
                             Set.of(),
-                            PodTraits.NONE),
+                            PodTraits.NONE,
+                            TrustTier.VOUCHED),
                     project + "/" + application,
                     new Resources(cpuMillis, memoryBytes, 1, gpus),
                     priority.value(),

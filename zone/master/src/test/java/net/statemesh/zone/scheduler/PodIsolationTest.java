@@ -104,7 +104,7 @@ class PodIsolationTest {
     void operatorWhoRequiresUserNamespacesGetsPodsOnlyWithSupport() {
         OperatorSettings strict = new OperatorSettings(Map.of("require-isolation", "user-namespace"));
         for (Node node : List.of(node("a", "6.1", "runc"), node("b", "6.8", "runc"))) {
-            core.put(NodeFacts.of(node, Seat.WITHOUT_ELECTIONS, false, PriceList.NONE, strict), now);
+            core.put(NodeFacts.of(node, Seat.WITHOUT_ELECTIONS, false, PriceList.NONE, strict, Assessment.NONE), now);
         }
         core.putNode(node("c", "6.1", "runc"), now);
 

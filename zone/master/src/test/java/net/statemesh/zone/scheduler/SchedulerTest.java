@@ -16,6 +16,7 @@ import java.util.Set;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Domain;
 import net.statemesh.api.node.PodTraits;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Profile;
 import net.statemesh.zone.scheduler.Fixture.NodeFixture;
 import net.statemesh.zone.scheduler.Fixture.PodFixture;
@@ -262,7 +263,8 @@ class SchedulerTest {
                         List.of(),
                         List.of("topology spread over rack"),
                         Set.of(),
-                        PodTraits.NONE),
+                        PodTraits.NONE,
+                        TrustTier.VOUCHED),
                 plain.application(),
                 plain.resources(),
                 0,

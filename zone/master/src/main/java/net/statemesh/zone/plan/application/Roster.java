@@ -143,7 +143,7 @@ public final class Roster {
             case Reason.DRAINED -> "its drain period is over";
             case Reason.NODE_DRAINED ->
                 unwanted.contains(replica.uid())
-                        ? "the operator of its node no longer accepts it"
+                        ? "its node no longer accepts it, or lacks the trust tier or the proven capacity for it"
                         : "its node is drained by "
                                 + drainedBy
                                         .apply(String.valueOf(replica.node()))

@@ -177,6 +177,15 @@ public final class ProjectObjects {
      * neither.
      */
     public Optional<ClusterRole> readerRole() {
+        return memberRole("get");
+    }
+
+    /** Also allows patches, which is safe only where an admission policy restricts them to an owner's choice of tier. */
+    public Optional<ClusterRole> readerRoleWithTrust() {
+        return memberRole("get", "patch");
+    }
+
+    private Optional<ClusterRole> memberRole(String... verbs) {
         return readers()
                 .map(_ -> new ClusterRoleBuilder()
                         .withMetadata(readerMetadata())
@@ -184,7 +193,7 @@ public final class ProjectObjects {
                         .withApiGroups(ApiGroup.GROUP)
                         .withResources("projects")
                         .withResourceNames(name)
-                        .withVerbs("get")
+                        .withVerbs(verbs)
                         .endRule()
                         .build());
     }

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.project.Profile;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectSpec;
+import net.statemesh.api.project.ProjectTrust;
 import net.statemesh.zone.plan.application.Replica;
 import net.statemesh.zone.plan.workload.Adoption;
 import net.statemesh.zone.plan.workload.Counts;
@@ -119,7 +121,10 @@ public final class DaemonSetPlanner {
     private void survey() {
         Suitability suitability = new Suitability(
                 pod(Metadata.name(set)),
-                scene.project(set).map(ProjectSpec::profile).orElse(Profile.CLOUD));
+                scene.project(set).map(ProjectSpec::profile).orElse(Profile.CLOUD),
+                ProjectTrust.of(scene.stock()
+                        .find(Project.class, "", set.getMetadata().getNamespace())
+                        .orElse(null)));
         String only = Objects.requireNonNullElse(spec.getTemplate().getSpec().getNodeName(), "");
         Map<String, List<Replica>> byNode =
                 pods.all().stream().collect(Collectors.groupingBy(this::node, TreeMap::new, Collectors.toList()));
