@@ -23,10 +23,10 @@ public final class ChallengeCost {
     private static final Duration MAX_FILL_LIMIT = Duration.ofMinutes(10);
     private static final int FILL_TOLERANCE = 6;
     private static final long MIN_DISK_BYTES_PER_SECOND = 20_000_000;
-    private static final double START_SECONDS = 2.5;
+    private static final double START_SECONDS = 1.5;
     private static final double SECONDS_PER_CORE = 2.6;
-    private static final double MEMORY_SECONDS_PER_BYTE = 4.0 / (1 << 30);
-    private static final double DISK_SECONDS_PER_BYTE = 7.0 / (1 << 30);
+    private static final double MEMORY_SECONDS_PER_BYTE = 7.0 / (1 << 30);
+    private static final double DISK_SECONDS_PER_BYTE = 10.0 / (1 << 30);
 
     private ChallengeCost() {}
 

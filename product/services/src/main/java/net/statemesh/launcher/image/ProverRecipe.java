@@ -8,7 +8,7 @@ import net.statemesh.capacity.proof.ProverPod;
 
 /** The image of the pod that proves a node's capacity. */
 final class ProverRecipe implements ServiceRecipe {
-    /** Without this library, every node would prove only about half of its CPU. */
+    /** Without this library, every node would prove only a part of its CPU. */
     private static final Path GMP = Path.of("/usr/lib/x86_64-linux-gnu/libgmp.so.10");
 
     @Override
