@@ -33,12 +33,14 @@ import net.statemesh.identity.Identity;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
+import net.statemesh.join.grant.Bonds;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.EdgeProfile;
 import net.statemesh.join.protocol.ZoneProfile;
 import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;
+import net.statemesh.join.server.EnrollmentAuthorities;
 import net.statemesh.join.server.EnrollmentServer;
 import net.statemesh.kube.embedded.ApiServer;
 import net.statemesh.kube.embedded.ApiServerConfig;
@@ -59,6 +61,7 @@ final class TestZone implements AutoCloseable {
     final CertificateAuthority authority = authority(Clock.systemUTC());
     final CertificateAuthority publicAuthority = authority(Clock.systemUTC());
     final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    final AtomicReference<Bonds> chain = new AtomicReference<>();
     final KubernetesClient administrator;
     final NodeAdministration nodes;
     final List<URI> servers;
@@ -131,7 +134,13 @@ final class TestZone implements AutoCloseable {
         KubernetesClient client = clientOf(group);
         EdgeEnrollment edges = new EdgeEnrollment(
                 client, publicAuthority, () -> new EdgeProfile.Secrets("00", "europe", "keys"), now::get);
-        Enrollment enrollment = new Enrollment(client, authority, () -> PROFILE, now::get, Optional.of(edges));
+        Enrollment enrollment = new Enrollment(
+                client,
+                EnrollmentAuthorities.of(authority),
+                () -> PROFILE,
+                now::get,
+                Optional.of(edges),
+                key -> chain.get().of(key));
         parts.keep(enrollment.followGrants(_ -> {}));
         return URI.create("https://127.0.0.1:"
                 + parts.keep(new EnrollmentServer(

@@ -19,6 +19,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.crd.Definitions;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.evm.crypto.SigningKey;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes 1 and 2 have the same operator. The enrollment services have only their own permissions. */
+/** Nodes 1 and 2 have the same operator, and 7 and 8 are unvouched. The enrollment services have only their own permissions. */
 class UpgradeTurnsTest {
     private static final Map<Integer, String> GRANTS = new HashMap<>();
     private static TestZone zone;
@@ -76,7 +77,7 @@ class UpgradeTurnsTest {
                 .forceConflicts()
                 .serverSideApply();
         InvitationToken token = InvitationToken.random();
-        for (int number = 1; number <= 6; number++) {
+        for (int number = 1; number <= 8; number++) {
             String name = "node-" + number;
             zone.nodes.invite(
                     name,
@@ -84,7 +85,11 @@ class UpgradeTurnsTest {
                             token,
                             Instant.now().plusSeconds(3600),
                             "",
-                            Map.of(Labels.OPERATOR, "operator-" + Math.max(2, number)),
+                            Map.of(
+                                    Labels.OPERATOR,
+                                    "operator-" + Math.max(2, number),
+                                    TrustTier.LABEL,
+                                    number <= 6 ? "vouched" : "probation"),
                             Allocatable.LARGEST));
             Messages.Enroll request = new Messages.Enroll(
                     name,
@@ -135,6 +140,20 @@ class UpgradeTurnsTest {
         assertThat(ask(2)).contains("previous machine");
         zone.advance(Duration.ofSeconds(15));
         assertThat(ask(2)).isEmpty();
+    }
+
+    @Test
+    void unvouchedNodesNeitherHoldUpNorHaltTheOthers() {
+        assertThat(ask(7)).isEmpty();
+        assertThat(ask(8)).isEqualTo("node-7 has the turn");
+        assertThat(ask(1)).isEmpty();
+        send(7, "1.0", Step.FAIL);
+        zone.advance(Duration.ofSeconds(15));
+        assertThat(ask(8)).isEqualTo("node-1 has the turn");
+        finish(1);
+        assertThat(ask(8)).isEmpty();
+        assertThat(send(8, "1.0", Step.FAIL).hasFailed()).isTrue();
+        assertThat(ask(3)).isEmpty();
     }
 
     @Test

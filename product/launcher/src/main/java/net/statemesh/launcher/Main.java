@@ -39,6 +39,7 @@ import net.statemesh.launcher.command.NodeRevokeCommand;
 import net.statemesh.launcher.command.NodeShieldCommand;
 import net.statemesh.launcher.command.NodeTrustCommand;
 import net.statemesh.launcher.command.NodeUpgradeCommand;
+import net.statemesh.launcher.command.NodeVouchCommand;
 import net.statemesh.launcher.command.StatusCommand;
 import net.statemesh.launcher.command.SupportBundleCommand;
 import net.statemesh.launcher.command.TrustCommand;
@@ -46,6 +47,7 @@ import net.statemesh.launcher.command.UpCommand;
 import net.statemesh.launcher.command.ZoneAlertsCommands;
 import net.statemesh.launcher.command.ZoneBackupCommand;
 import net.statemesh.launcher.command.ZoneChartCommand;
+import net.statemesh.launcher.command.ZoneCloseCommand;
 import net.statemesh.launcher.command.ZoneControlCommands;
 import net.statemesh.launcher.command.ZoneCreateCommand;
 import net.statemesh.launcher.command.ZoneEdgeCommands;
@@ -55,6 +57,7 @@ import net.statemesh.launcher.command.ZoneImageCommand;
 import net.statemesh.launcher.command.ZoneInstallCommand;
 import net.statemesh.launcher.command.ZoneInviteCommand;
 import net.statemesh.launcher.command.ZoneJoinCommand;
+import net.statemesh.launcher.command.ZoneOpenCommand;
 import net.statemesh.launcher.command.ZoneRestoreCommand;
 import net.statemesh.launcher.command.ZoneRotateCommands;
 import net.statemesh.launcher.command.ZoneUninstallCommand;
@@ -218,6 +221,9 @@ public final class Main {
                                 "invite",
                                 "Create an invitation with which a machine joins the zone.",
                                 ZoneInviteCommand::new),
+                        CommandEntry.leaf("open", "Let machines join without an invitation.", ZoneOpenCommand::new),
+                        CommandEntry.leaf(
+                                "close", "Stop accepting machines without an invitation.", ZoneCloseCommand::new),
                         CommandEntry.leaf(
                                 "uninstall", "Remove a zone from a Kubernetes cluster.", ZoneUninstallCommand::new)),
                 CommandEntry.group(
@@ -239,6 +245,7 @@ public final class Main {
                                 "revoke",
                                 "Remove a node from the zone, or withdraw its invitation.",
                                 NodeRevokeCommand::new),
+                        CommandEntry.leaf("vouch", "Move a node to the highest trust tier.", NodeVouchCommand::new),
                         CommandEntry.leaf("trust", "Trust the new CA of this machine's zone.", NodeTrustCommand::new),
                         CommandEntry.leaf(
                                 "shield",

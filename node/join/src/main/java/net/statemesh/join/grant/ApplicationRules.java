@@ -32,7 +32,7 @@ record ApplicationRules(Map<String, MachineEntry> entries, List<Accepted> recent
     private static final int MAX_RECENT = 1000;
 
     private static final Pattern RESERVED = Pattern.compile(
-            "(control|edge|validator|master|statemesh|kube|kubernetes|localhost)(-.*)?|node-[0-9a-f]{10}");
+            "(control|edge|validator|master|statemesh|kube|kubernetes|localhost|node-[0-9a-f]{10})(-.*)?");
 
     /**
      * An application that has passed the limits.
@@ -41,7 +41,7 @@ record ApplicationRules(Map<String, MachineEntry> entries, List<Accepted> recent
      */
     record Accepted(String name, String nodeKey, String owner, String subnet, String replaces, Instant time) {}
 
-    static String defaultName(String nodeKey) {
+    private static String defaultName(String nodeKey) {
         return "node-" + nodeKey.substring(2, 12);
     }
 
@@ -80,23 +80,42 @@ record ApplicationRules(Map<String, MachineEntry> entries, List<Accepted> recent
         }
     }
 
-    /** Only the same applicant can use a name again. A vouched node cannot, because that would revive its certificate. */
-    void requireFreeName(Accepted wanted) {
-        MachineEntry entry = entries.get(wanted.name());
-        boolean isFree = entry == null
-                || (entry.revocation().isPresent() && !entry.isVouched() && hasKey(entry, wanted.nodeKey()));
-        boolean isReserved =
-                RESERVED.matcher(wanted.name()).matches() && !wanted.name().equals(defaultName(wanted.nodeKey()));
-        if (!isFree || isReserved || pending().anyMatch(each -> each.name().equals(wanted.name()))) {
-            throw nameTaken(wanted.name());
+    /** Returns the proposed name if it is free, and a name that is derived from the key if none is proposed. */
+    String name(String proposed, String nodeKey) {
+        String own = defaultName(nodeKey);
+        if (proposed.isEmpty()) {
+            return Stream.iterate(1, number -> number + 1)
+                    .map(number -> number == 1 ? own : own + "-" + number)
+                    .filter(name -> isFree(name, nodeKey))
+                    .findFirst()
+                    .orElseThrow();
         }
+        if (!isFree(proposed, nodeKey) || (RESERVED.matcher(proposed).matches() && !proposed.startsWith(own))) {
+            throw nameTaken(proposed);
+        }
+        return proposed;
+    }
+
+    /** Replacing an entry ends the denial of its certificates, so even the same applicant waits until they have expired. */
+    private boolean isFree(String name, String nodeKey) {
+        MachineEntry entry = entries.get(name);
+        return pending().noneMatch(each -> each.name().equals(name))
+                && (entry == null
+                        || (entry.revocation().isPresent()
+                                && !entry.isVouched()
+                                && hasKey(entry, nodeKey)
+                                && entry.terms()
+                                        .orElseThrow()
+                                        .keyReservedUntil()
+                                        .isBefore(now)));
     }
 
     static StateMeshException nameTaken(String name) {
         return EnrollmentErrors.error(
                 EnrollmentErrors.NAME_TAKEN,
                 "the name '" + name + "' is taken or reserved in this zone.",
-                "choose another one: --name NAME");
+                "choose another one: --name NAME",
+                "a machine that has left can use its name again after 13 hours");
     }
 
     /** Applicants, including those that have left, hold at most half of the zone's node addresses. */

@@ -56,7 +56,7 @@ public final class Applications {
         public Request {
             nodeKey = address("the node key", nodeKey.isEmpty() ? NO_KEY : nodeKey);
             owner = address("the owner", owner);
-            name = name.isEmpty() ? ApplicationRules.defaultName(nodeKey) : NodeNames.require(name);
+            name = name.isEmpty() ? name : NodeNames.require(name);
         }
 
         private static String address(String field, String text) {
@@ -176,14 +176,14 @@ public final class Applications {
                 .filter(each -> each.nodeKey().equals(request.nodeKey()))
                 .findFirst()
                 .orElseGet(() -> {
+                    String name = rules.name(request.name(), request.nodeKey());
                     Accepted wanted = new Accepted(
-                            request.name(),
+                            name,
                             request.nodeKey(),
                             request.owner(),
                             present.subnet(request.source()),
-                            rules.idOf(request.name()),
+                            rules.idOf(name),
                             rules.now());
-                    rules.requireFreeName(wanted);
                     if (client.nodes().withName(wanted.name()).get() != null) {
                         throw ApplicationRules.nameTaken(wanted.name());
                     }
@@ -231,7 +231,7 @@ public final class Applications {
                 false,
                 labels,
                 new Allocatable(terms.cpuMillis(), terms.memoryBytes()),
-                before.terms().map(NodeTerms::keyReservedUntil).orElse(Instant.EPOCH));
+                Instant.EPOCH);
         MachineEntry saved = store.save(before.emptied()
                 .with(invited)
                 .with(new MachineEntry.Application(accepted.owner(), accepted.subnet(), terms.bondWei(), block)));

@@ -29,8 +29,7 @@ public record ZoneProfile(
         }
 
         public URI enrollmentUrl() {
-            return URI.create(
-                    "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + ENROLLMENT_PORT);
+            return ZoneProfile.enrollmentUrl(address);
         }
     }
 
@@ -47,6 +46,10 @@ public record ZoneProfile(
         }
         controlMachines = List.copyOf(controlMachines);
         rpc = List.copyOf(rpc);
+    }
+
+    public static URI enrollmentUrl(String address) {
+        return URI.create("https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + ENROLLMENT_PORT);
     }
 
     /** Returns a port of each control machine, inside the mesh. */

@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.identity.Subject;
 import net.statemesh.ingress.tls.RouterAuthority;
+import net.statemesh.join.grant.ApplicantReview;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.NodeAdministration;
 import net.statemesh.join.protocol.ZoneProfile;
@@ -31,6 +33,7 @@ import net.statemesh.join.server.EdgeEnrollment;
 import net.statemesh.join.server.Enrollment;
 import net.statemesh.join.server.EnrollmentAuthorities;
 import net.statemesh.join.server.EnrollmentServer;
+import net.statemesh.launcher.control.ChainBonds;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.control.ControlMembers;
@@ -124,17 +127,27 @@ final class EnrollmentProgram implements Program {
                     new NodeAdministration(client, clock).prune();
                     return PRUNE_INTERVAL;
                 })) {
+            ChainBonds bonds = new ChainBonds(machine.settings().name());
             Enrollment enrollment = new Enrollment(
                     client,
                     authorities,
                     () -> profile(client, machine, meshKey),
                     clock,
-                    Optional.of(edges(client, folder, clock)));
+                    Optional.of(edges(client, folder, clock)),
+                    bonds);
             AtomicReference<Optional<Set<String>>> revoked = new AtomicReference<>(Optional.empty());
             try (EnrollmentServer _ = new EnrollmentServer(
                             new InetSocketAddress(ZoneProfile.ENROLLMENT_PORT),
                             MutualTls.of(folder, NAME),
                             enrollment);
+                    Daemon _ = Daemon.start(
+                            "review-applicants",
+                            Set.of(KubernetesClientException.class, StateMeshException.class),
+                            () -> {
+                                Thread.sleep(ApplicantReview.INTERVAL);
+                                new ApplicantReview(client, bonds, clock).run();
+                                return Duration.ZERO;
+                            });
                     Daemon _ = enrollment.followGrants(groups -> revoked.set(Optional.of(groups)));
                     Daemon _ = Daemon.start(
                             "revocations",

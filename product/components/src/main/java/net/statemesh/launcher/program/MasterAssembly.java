@@ -17,6 +17,7 @@ import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ChainAdmissions;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.EnrollmentPublisher;
 import net.statemesh.launcher.control.ZoneAuthority;
 import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.ZoneFolder;
@@ -106,6 +107,7 @@ final class MasterAssembly {
             }
             ZoneAuthority.delegated(machine)
                     .ifPresent(authority -> ChainAdmissions.start(authority, master::leads, client, parts));
+            EnrollmentPublisher.start(machine, master::leads, client, parts);
             ResourceMetrics usage = ControlMetrics.start(parts, machine, identity.name(), client, master);
             parts.keep(Meters.inMaster(client, master));
             parts.keep(ZoneConsole.start(machine, RegistryTokens.PORT));
