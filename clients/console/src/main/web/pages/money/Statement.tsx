@@ -14,7 +14,7 @@ const MONTHS = 12;
 export function Statement({ project }: { project: string }) {
   const [back, setBack] = useState(0);
   const { from, to } = month(new Date(), back);
-  const statement = usePoll<{ chargeMicros: bigint; paidMicros: bigint; lines: StatementLine[] }>(
+  const statement = usePoll<{ chargeMicros: bigint; paidMicros: bigint; creditedMicros?: bigint; lines: StatementLine[] }>(
     `${accountPath(project, "statement")}?${new URLSearchParams({ from, to })}`,
     10_000,
   );
@@ -25,7 +25,7 @@ export function Statement({ project }: { project: string }) {
   return (
     <Card title="Bill" actions={select}>
       <Loaded from={statement}>
-        {({ chargeMicros, paidMicros, lines }) => (
+        {({ chargeMicros, paidMicros, creditedMicros = 0n, lines }) => (
           <>
             <Table
               label="charges"
@@ -47,6 +47,7 @@ export function Statement({ project }: { project: string }) {
                 Total <strong>{dollars(chargeMicros)}</strong>
               </p>
             )}
+            {creditedMicros > 0n && <p class="muted">{dollars(creditedMicros)} was credited, because nodes have failed.</p>}
           </>
         )}
       </Loaded>

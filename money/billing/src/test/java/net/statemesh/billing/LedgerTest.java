@@ -427,7 +427,7 @@ class LedgerTest {
 
     private void downgradeToVersion4() {
         ledger.write(sql -> sql.update("""
-                drop table pot_wallet, former_total, held_earning, move;
+                drop table pot_wallet, former_total, held_earning, move, node_holdback, deduction;
                 alter table ledger drop pot_version, drop pot_generation, drop recovered_at, drop former_escrow, drop former_block, drop hold_back_seconds;
                 alter table project drop refused_at;
                 alter table account drop constraint no_overdraft, add constraint no_overdraft check (balance >= 0 or code like 'DEPOSITS:%');

@@ -20,8 +20,10 @@ import net.statemesh.billing.ledger.FundingState;
 import net.statemesh.billing.ledger.HeldEarnings;
 import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Projects;
+import net.statemesh.billing.period.StoredEvidence;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Word;
+import net.statemesh.metering.evidence.Finding;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.PoolContract;
 import net.statemesh.payments.contract.SignedCalls;
@@ -139,6 +141,31 @@ class PoolAccountingTest {
         zone.ledger.write(sql -> new HeldEarnings(sql).setHoldBack(Duration.ZERO));
         zone.use(1);
         zone.eventually(() -> assertThat(finalTotal(Leaves.Kind.EARNED)).isEqualTo(5 * 900 - 1000));
+    }
+
+    @Test
+    void creditsAndForfeitsSettleAndSurviveARestore(@TempDir Path folder) throws IOException {
+        start(folder, 2, 5000);
+        List.of(
+                        TestLedger.finding(0, Finding.Kind.PASSING, ""),
+                        TestLedger.finding(1, Finding.Kind.PASSING, ""),
+                        TestLedger.finding(1, Finding.Kind.INTERRUPTED, "shop"),
+                        TestLedger.finding(2, Finding.Kind.FAILING, ""))
+                .forEach(new StoredEvidence(zone.ledger)::add);
+        zone.use(2);
+        zone.assertSettled();
+        assertThat(finalTotal(Leaves.Kind.HELD)).isEqualTo(800);
+        assertThat(finalTotal(Leaves.Kind.EARNED)).isZero();
+        Path dump = zone.backUp();
+        zone.use(1);
+        zone.assertSettled();
+        assertThat(funds().balanceMicros()).isEqualTo(DEPOSIT - 300);
+
+        zone.restore(dump);
+        zone.use(1);
+        zone.assertSettled();
+        assertThat(funds().balanceMicros()).isEqualTo(DEPOSIT - 1300);
+        assertThat(finalTotal(Leaves.Kind.EARNED)).isEqualTo(900);
     }
 
     /** The pool has 1,000 of earnings when the thief charges another 3,000. */

@@ -19,6 +19,7 @@ import net.statemesh.machine.FreePorts;
 import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Claim;
 import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Finding;
 import net.statemesh.metering.evidence.Observation;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.PostgresServer;
@@ -82,6 +83,16 @@ final class TestLedger implements AutoCloseable {
                         projects.stream()
                                 .map(name -> new Claim(name, from, from + HOUR, 0, 0, 0))
                                 .toList()));
+    }
+
+    /** Returns the master's finding about the node, or about a project's pod on it, for an hour. */
+    static Evidence finding(long hour, Finding.Kind kind, String project) {
+        Observation pod =
+                usage(hour, List.of(project)).getFirst().observations().getFirst();
+        return Evidence.of(
+                Evidence.MASTER,
+                Finding.SEQUENCE,
+                List.of(new Observation(kind.mark(pod.allocation()), pod.from(), pod.to())));
     }
 
     /** Empties the database, and opens it from the dump if that exists. */

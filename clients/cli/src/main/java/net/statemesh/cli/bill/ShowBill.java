@@ -105,6 +105,7 @@ final class ShowBill implements Callable<Integer> {
                     + (isOpen
                             ? " on. Usage is charged every " + bill.at("/zone/periodSeconds") + " seconds."
                             : " to " + bounds.to() + "."));
+            printCredits(bill, new Facts(console));
             return;
         }
         table(lines)
@@ -122,6 +123,19 @@ final class ShowBill implements Callable<Integer> {
                         Map.entry("Unpaid", charged - bill.path("paidMicros").asLong()))
                 .filter(part -> part.getValue() > 0)
                 .forEach(part -> facts.say(part.getKey(), Amounts.format(part.getValue())));
+        printCredits(bill, facts);
+    }
+
+    private static void printCredits(JsonNode bill, Facts facts) {
+        for (JsonNode credit : bill.path("credits")) {
+            facts.say(
+                    "Credited",
+                    Amounts.format(credit.path("micros").asLong()) + ", because the node "
+                            + credit.path("node").asText()
+                            + (credit.path("reason").asText().equals("downtime")
+                                    ? " was down"
+                                    : " failed its challenges"));
+        }
     }
 
     private Table table(List<StatementLine> lines) {

@@ -34,6 +34,7 @@ final class ListPrices implements Callable<Integer> {
     private static final List<String> FREE = List.of(
             "a pod until its first container starts, such as while its image cannot be pulled",
             "pods and volume replicas on a node that is down, unreachable or dedicated to their project",
+            "pods and volume replicas on a node that is failing its capacity challenges",
             "idle CPU that a container without a CPU limit uses",
             "memory beyond the default limit, where the zone does not enforce that limit",
             "devices other than whole GPUs",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.wallet;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -121,6 +122,26 @@ final class NodeEarnings implements WorkloadEarnings {
             session.console().progress("Nothing is due to " + payee + ".");
         }
         Earnings earnings = claims.earnings(payee);
-        return new Report(earnings.document(), earnings.text());
+        Optional<JsonNode> ledger = ledger(pot, payee);
+        if (ledger.isEmpty()) {
+            return new Report(earnings.document(), earnings.text());
+        }
+        long withheld = ledger.get().path("withheldMicros").asLong();
+        long credited = ledger.get().path("creditedMicros").asLong();
+        return new Report(
+                earnings.document().put("withheldMicros", withheld).put("creditedMicros", credited),
+                earnings.text()
+                        + (withheld == 0 ? "" : " · " + Amounts.format(withheld) + " withheld for failed challenges")
+                        + (credited == 0 ? "" : " · " + Amounts.format(credited) + " credited for downtime"));
+    }
+
+    /** A claim needs only the leaves, so it succeeds even if the ledger cannot be read. */
+    private Optional<JsonNode> ledger(ZonePot pot, Address payee) {
+        try {
+            return pot.ledger(payee);
+        } catch (StateMeshException e) {
+            session.console().progress("Withheld and credited amounts are not shown. " + e.sentence());
+            return Optional.empty();
+        }
     }
 }

@@ -23,6 +23,7 @@ import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.Credits;
+import net.statemesh.billing.ledger.Deductions;
 import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.HeldEarnings;
 import net.statemesh.billing.ledger.Holds;
@@ -88,6 +89,8 @@ public record ProjectAccounts(
                     .put("withdrawnMicros", book.balance(Kind.WITHDRAWN.of(wallet)))
                     .put("spentMicros", book.spent().getOrDefault(wallet, 0L))
                     .put("earnedMicros", book.balance(Kind.EARNED.of(wallet)))
+                    .put("withheldMicros", new Deductions(sql).ofOperator(wallet, Deductions.Reason.CHALLENGES))
+                    .put("creditedMicros", new Deductions(sql).ofOperator(wallet, Deductions.Reason.DOWNTIME))
                     .put(
                             "requiredMicros",
                             Holds.requiredMicros(

@@ -12,6 +12,7 @@ import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Meter;
 import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.Deductions;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.billing.period.BillingPeriod;
@@ -112,6 +113,11 @@ record Statements(Ledger ledger) {
                         project.uid(),
                         from,
                         to));
+        List<Deductions.Credit> credits = new Deductions(sql).ofProject(project.uid(), from, to);
+        statement.put(
+                "creditedMicros",
+                credits.stream().mapToLong(Deductions.Credit::micros).sum());
+        statement.set("credits", Json.tree(credits));
         statement.putArray("lines").addAll(lines);
         return statement;
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -49,7 +50,47 @@ public record HeldEarnings(Sql sql) {
                 periodEnd,
                 Sql.texts(rows, Map.Entry::getKey),
                 Sql.numbers(rows, Map.Entry::getValue));
-        sql.update("delete from held_earning using ledger where booked <= ? - hold_back_seconds", periodEnd);
+        sql.update(
+                "delete from held_earning using ledger where booked <= ? - hold_back_seconds and due <= ?",
+                periodEnd,
+                periodEnd);
+    }
+
+    /** Holds payments until {@link #advance} finds them due. */
+    public void hold(List<HeldPayment> rows) {
+        sql.update(
+                """
+                insert into held_earning (wallet, node_key, node, project, payer, from_credit, period, booked, due, amount)
+                select * from unnest(?, ?, ?, ?, ?, ?::boolean[], ?, ?, ?, ?)
+                """,
+                Sql.texts(rows, HeldPayment::operator),
+                Sql.texts(rows, HeldPayment::nodeKey),
+                Sql.texts(rows, HeldPayment::node),
+                Sql.texts(rows, HeldPayment::project),
+                Sql.texts(rows, HeldPayment::payer),
+                Sql.texts(rows, HeldPayment::fromCredit),
+                Sql.numbers(rows, HeldPayment::period),
+                Sql.numbers(rows, HeldPayment::booked),
+                Sql.numbers(rows, HeldPayment::due),
+                Sql.numbers(rows, HeldPayment::micros));
+    }
+
+    /** Removes the held payments of some nodes, and returns them with the oldest first. */
+    public List<HeldPayment> take(Set<String> nodeKeys) {
+        return sql.list(
+                "with taken as (delete from held_earning where node_key = any(?) returning *) select * from taken order by due, period, payer, from_credit",
+                row -> new HeldPayment(
+                        row.getString("wallet"),
+                        row.getString("node_key"),
+                        row.getString("node"),
+                        row.getString("project"),
+                        row.getString("payer"),
+                        row.getBoolean("from_credit"),
+                        row.getLong("period"),
+                        row.getLong("booked"),
+                        row.getLong("due"),
+                        row.getLong("amount")),
+                Sql.texts(nodeKeys, key -> key));
     }
 
     /** Returns an operator's held earnings to a customer. It returns false if this ID already names the same refund. */
@@ -76,8 +117,8 @@ public record HeldEarnings(Sql sql) {
         }
         sql.update("""
                 update held_earning set amount = least(amount, greatest(0, older.total - ?))
-                from (select booked, sum(amount) over (order by booked) as total from held_earning where wallet = ?) older
-                where wallet = ? and held_earning.booked = older.booked
+                from (select ctid as id, sum(amount) over (order by booked, ctid) as total from held_earning where wallet = ?) older
+                where wallet = ? and held_earning.ctid = older.id
                 """, micros, operator, operator);
         book.move(Kind.EARNED.of(operator), Kind.AVAILABLE.of(customer), micros);
         book.repayDebt(customer);

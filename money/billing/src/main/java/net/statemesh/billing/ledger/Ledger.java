@@ -25,7 +25,13 @@ import net.statemesh.postgres.Sql;
 public final class Ledger {
     /** The table {@code account} is not dumped, because loading the transfers rebuilds it. */
     public static final Schema SCHEMA = new Schema(
-            List.of(script("1.sql"), script("2.sql"), script("3.sql"), script("4.sql"), script("5.sql")),
+            List.of(
+                    script("1.sql"),
+                    script("2.sql"),
+                    script("3.sql"),
+                    script("4.sql"),
+                    script("5.sql"),
+                    script("6.sql")),
             List.of(
                     "ledger",
                     "posting",
@@ -43,7 +49,9 @@ public final class Ledger {
                     "pot_wallet",
                     "former_total",
                     "held_earning",
-                    "move"));
+                    "move",
+                    "node_holdback",
+                    "deduction"));
 
     private final Database database;
     private final Optional<LedgerLease> lease;

@@ -24,7 +24,13 @@ final class Allocation {
     private final List<Charge> charges = new ArrayList<>();
     private final List<Payment> payments = new ArrayList<>();
 
-    record Charge(String projectUid, ChargeLine line, long paidMicros) {}
+    record Charge(String projectUid, ChargeLine line, long paidMicros) {
+        /** Returns the paid amount less its share of the fee. */
+        long earnedMicros() {
+            long claim = Math.max(0, line.chargeMicros());
+            return paidMicros - Shares.of(Math.clamp(line.feeMicros(), 0, claim), paidMicros, claim);
+        }
+    }
 
     record Payment(String projectUid, Account source, long micros) {}
 
@@ -53,12 +59,13 @@ final class Allocation {
         for (ChargeLine line : lines) {
             long claim = Math.max(0, line.chargeMicros());
             long paid = Shares.of(claim, money, claims);
-            long fee = Shares.of(Math.clamp(line.feeMicros(), 0, claim), paid, claim);
+            Charge charge = new Charge(project.uid(), line, paid);
+            long fee = paid - charge.earnedMicros();
             money -= paid;
             claims -= claim;
             earnings.merge(payeeOfNodeKey.apply(line.nodeKey()), paid - fee, Long::sum);
             earnings.merge(zone.address(), fee, Long::sum);
-            charges.add(new Charge(project.uid(), line, paid));
+            charges.add(charge);
         }
         // An operator may have claimed its earnings already, so the zone refunds a negative adjustment.
         book.moveUpTo(

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.billing.ledger.Account.Kind;
@@ -24,7 +25,7 @@ import net.statemesh.metering.rating.ChargeLine;
 import net.statemesh.postgres.Sql;
 
 /**
- * Closes a period in one transaction: its charges, the adjustments of earlier periods, the next holds, and the
+ * Closes a period in one transaction: its charges, the adjustments of earlier periods, the holdback, the next holds, and the
  * withdrawals. Only a recovery, a refund or the end of an escrow also changes the totals that are settled on the chain, so each
  * root corresponds to the end of one period.
  *
@@ -63,13 +64,19 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
             Optional<PotShares> shares =
                     new PotWallets(sql).apply() ? Optional.of(new PotShares(sql, book, chargeable)) : Optional.empty();
             Allowances allowances = shares.map(PotShares::allowances).orElseGet(Allowances::unlimited);
+            NodeHoldbacks holdbacks = new NodeHoldbacks(
+                    sql,
+                    zone,
+                    terms.holdback(),
+                    new BillingPeriod(position.closedUntil(), end, terms.feeBasisPoints(), position.arrivals()),
+                    keys -> payees(sql, keys));
             for (BillingPeriod period : sql.list(
                     "with due as (update period set stale = false, arrivals = ? where stale returning *) select * from due order by starts",
                     BillingPeriod::read,
                     position.arrivals())) {
-                charge(sql, book, period, end, allowances);
+                charge(sql, book, period, end, allowances, holdbacks);
             }
-            shares.ifPresent(each -> each.finish(end, terms.periodSeconds()));
+            shares.ifPresent(each -> each.finish(end, terms.periodSeconds(), holdbacks));
             Holds holds = new Holds(book, zone);
             new Projects(sql)
                     .all(Instant.ofEpochSecond(end))
@@ -113,16 +120,21 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         return Math.max(regular, idleUntil / periodSeconds * periodSeconds);
     }
 
-    private void charge(Sql sql, Book book, BillingPeriod period, long booked, Allowances allowances) {
+    private void charge(
+            Sql sql, Book book, BillingPeriod period, long booked, Allowances allowances, NodeHoldbacks holdbacks) {
         Charges charges = new Charges(sql, period);
         Map<BilledProject, List<ChargeLine>> outstanding = charges.outstanding();
         if (outstanding.isEmpty()) {
             return;
         }
-        Map<String, String> payees =
-                payees(sql, outstanding.values().stream().flatMap(List::stream).toList());
-        Allocation allocation = new Allocation(
-                book, zone, key -> payees.getOrDefault(key, key.isEmpty() ? zone.address() : key), allowances);
+        UnaryOperator<String> payees = payees(
+                sql,
+                outstanding.values().stream()
+                        .flatMap(List::stream)
+                        .map(ChargeLine::nodeKey)
+                        .filter(key -> !key.isEmpty())
+                        .collect(Collectors.toSet()));
+        Allocation allocation = new Allocation(book, zone, payees, allowances);
         Map<String, Long> limits = new Projects(sql).limitsInForce();
         Map<String, Long> unpaid = charges.unpaid();
         outstanding.forEach((project, lines) -> allocation.charge(
@@ -130,24 +142,22 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
                 limits.getOrDefault(project.uid(), Long.MAX_VALUE),
                 unpaid.getOrDefault(project.uid(), 0L),
                 lines));
-        charges.store(allocation.finish(), booked);
+        Allocation.Result result = allocation.finish();
+        charges.store(result, booked);
+        holdbacks.add(period, result, payees);
     }
 
     /** A node without a tower pays its last known operator, or else its own key. */
-    private Map<String, String> payees(Sql sql, List<ChargeLine> lines) {
-        Set<Map.Entry<String, String>> current = operators
-                .apply(lines.stream()
-                        .map(ChargeLine::nodeKey)
-                        .filter(key -> !key.isEmpty())
-                        .collect(Collectors.toSet()))
-                .entrySet();
+    private UnaryOperator<String> payees(Sql sql, Set<String> nodeKeys) {
+        Set<Map.Entry<String, String>> current = operators.apply(nodeKeys).entrySet();
         sql.update(
                 "insert into payee select * from unnest(?, ?) on conflict (node_key) do update set wallet = excluded.wallet",
                 Sql.texts(current, Map.Entry::getKey),
                 Sql.texts(current, Map.Entry::getValue));
-        return sql
+        Map<String, String> known = sql
                 .list("select node_key, wallet from payee", row -> Map.entry(row.getString(1), row.getString(2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return key -> known.getOrDefault(key, key.isEmpty() ? zone.address() : key);
     }
 }

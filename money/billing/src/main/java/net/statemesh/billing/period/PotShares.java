@@ -10,7 +10,6 @@ import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.FormerTotals.Part;
-import net.statemesh.billing.ledger.HeldEarnings;
 import net.statemesh.billing.ledger.PotWallets;
 import net.statemesh.billing.ledger.Shares;
 import net.statemesh.postgres.Sql;
@@ -45,7 +44,7 @@ final class PotShares {
         return allowances;
     }
 
-    void finish(long end, int periodSeconds) {
+    void finish(long end, int periodSeconds, NodeHoldbacks holdbacks) {
         FormerTotals totals = new FormerTotals(sql);
         long unassigned = 0;
         for (Map.Entry<String, Long> each : book.spent().entrySet()) {
@@ -69,7 +68,7 @@ final class PotShares {
                 each.setValue(each.getValue() - share);
             }
         }
-        new HeldEarnings(sql).advance(earnings, end);
+        holdbacks.finish(book, earnings);
         PotWallets wallets = new PotWallets(sql);
         Map<String, PotWallets.Limit> limits = wallets.limits();
         Set<String> over = allowances.overLimit(

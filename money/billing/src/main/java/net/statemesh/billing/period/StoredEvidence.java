@@ -6,6 +6,7 @@ import java.util.List;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.metering.collect.EvidenceStore;
 import net.statemesh.metering.evidence.Evidence;
+import net.statemesh.metering.evidence.Finding;
 import net.statemesh.postgres.Sql;
 
 /** The usage records in the ledger. A record for a closed period that is not final yet marks it for an adjustment. */
@@ -42,8 +43,17 @@ public record StoredEvidence(Ledger ledger) implements EvidenceStore {
     }
 
     public static List<Evidence> of(Sql sql, BillingPeriod period) {
+        return select(sql, period, "");
+    }
+
+    static List<Evidence> findingsOf(Sql sql, BillingPeriod period) {
+        return select(sql, period, " and source = '" + Evidence.MASTER + "' and sequence = " + Finding.SEQUENCE);
+    }
+
+    private static List<Evidence> select(Sql sql, BillingPeriod period, String condition) {
         return sql.list(
-                "select source, sequence, starts, ends, payload, signature from evidence where ends > ? and starts < ? and arrival <= ?",
+                "select source, sequence, starts, ends, payload, signature from evidence where ends > ? and starts < ? and arrival <= ?"
+                        + condition,
                 row -> new Evidence(
                         row.getString(1),
                         row.getLong(2),

@@ -65,6 +65,10 @@ public record Billable(
         return state != null && (state.getRunning() != null || state.getTerminated() != null);
     }
 
+    boolean isTerminating() {
+        return deadline != Long.MAX_VALUE && deadline != created;
+    }
+
     Billable unpaid() {
         return new Billable(id, project, workload, pod, node, size, created, created, requested);
     }

@@ -17,7 +17,18 @@ import net.statemesh.api.price.Prices;
  * @param ownProject the project that the node is dedicated to, or empty
  * @param podRange the addresses of its pods, or empty
  */
-public record MeteredNode(String key, String address, boolean live, Prices offer, String ownProject, String podRange) {
+public record MeteredNode(
+        String key,
+        String address,
+        boolean live,
+        Prices offer,
+        String ownProject,
+        String podRange,
+        NodeConduct conduct) {
+    public MeteredNode(String key, String address, boolean live, Prices offer, String ownProject, String podRange) {
+        this(key, address, live, offer, ownProject, podRange, NodeConduct.INVITED);
+    }
+
     public MeteredNode(String key, String address, boolean live, Prices offer, String ownProject) {
         this(key, address, live, offer, ownProject, "");
     }
@@ -39,6 +50,7 @@ public record MeteredNode(String key, String address, boolean live, Prices offer
                 labels.getOrDefault(Labels.NODE_PROJECT, ""),
                 Optional.ofNullable(node.getSpec())
                         .map(spec -> spec.getPodCIDR())
-                        .orElse(""));
+                        .orElse(""),
+                NodeConduct.of(node));
     }
 }

@@ -7,23 +7,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.Reservation;
 import net.statemesh.metering.evidence.Allocation;
 import net.statemesh.metering.evidence.Evidence;
-import net.statemesh.metering.evidence.Observation;
+import net.statemesh.metering.evidence.Finding;
 
 /** Turns the master's samples into priced observations. Not thread-safe. */
 public final class ObservationRecorder {
-    /** Bounds memory while the queue is full. Further allocations are not charged. */
-    private static final int MAX_OBSERVATIONS = 500_000;
-
-    private final Map<String, Observation> open = new HashMap<>();
-    private final List<Observation> closed = new ArrayList<>();
+    private final ObservationLog usage = new ObservationLog();
+    private final ObservationLog findings = new ObservationLog();
+    private final Outages outages = new Outages();
     private final Map<String, PriceHistory> offers;
     private final ReplicaPrices replicas;
     private final long limitsFrom;
@@ -56,12 +55,22 @@ public final class ObservationRecorder {
             Map<String, MeteredNode> nodes,
             Map<String, Long> deployed,
             Stream<Billable> billables) {
-        cap = cap.with(now, currentCap);
+        sample(now, new PriceList(currentCap, 0, Evidence.WINDOW_SECONDS), nodes, deployed, billables);
+    }
+
+    /** Does the same with the prices of trust tiers, and with the holdback's terms. */
+    void sample(
+            long now,
+            PriceList list,
+            Map<String, MeteredNode> nodes,
+            Map<String, Long> deployed,
+            Stream<Billable> billables) {
+        cap = cap.with(now, list.cap());
         offers.keySet().retainAll(nodes.keySet());
         nodes.forEach((name, node) -> offers.put(
                 name,
                 offers.getOrDefault(name, PriceHistory.NONE)
-                        .with(now, node.offer().atLeastFloorOf(currentCap))));
+                        .with(now, list.offerOf(node.conduct().tier(), node.offer()))));
         Predicate<String> isLive =
                 name -> nodes.containsKey(name) && nodes.get(name).live();
         // A new leader cannot tell which pod is a replacement, and takes the newest one.
@@ -70,6 +79,7 @@ public final class ObservationRecorder {
                 .sorted(Comparator.comparingLong(Billable::created).reversed())
                 .toList();
         replicas.update(now, present.stream().map(Billable::id).collect(Collectors.toSet()), isLive);
+        List<Allocation> insured = new ArrayList<>();
         for (Billable each : present) {
             MeteredNode node = Objects.requireNonNull(nodes.get(each.node()));
             Prices prices = node.ownProject().equals(each.project())
@@ -77,22 +87,47 @@ public final class ObservationRecorder {
                     : replicas.of(each, asked(each, deployed), now);
             long from = Math.max(sampledAt, each.created());
             long to = Math.min(now, each.deadline());
-            if (from < to) {
-                extend(
-                        new Allocation(
-                                each.id(),
-                                each.project(),
-                                each.workload(),
-                                each.pod(),
-                                each.node(),
-                                node.key(),
-                                each.created() < limitsFrom ? each.requested() : each.size(),
-                                prices),
-                        from,
-                        to);
+            Allocation allocation = new Allocation(
+                    each.id(),
+                    each.project(),
+                    each.workload(),
+                    each.pod(),
+                    each.node(),
+                    node.key(),
+                    each.created() < limitsFrom ? each.requested() : each.size(),
+                    prices);
+            if (node.conduct().serves()) {
+                usage.extend(allocation, from, to);
+            } else {
+                findings.extend(Finding.Kind.UNSERVED.mark(allocation), from, to);
+            }
+            if (!each.pod().isEmpty()
+                    && !each.isTerminating()
+                    && list.holdback().percent(node.conduct().tier()) > 0) {
+                insured.add(allocation);
             }
         }
+        if (now != sampledAt) {
+            outages.sample(now, nodes, insured)
+                    .forEach(pod -> findings.extend(Finding.Kind.INTERRUPTED.mark(pod), now - 1, now));
+        }
+        recordConduct(now, nodes);
         sampledAt = now;
+    }
+
+    /** A doubted node that is down is absent, unless the zone may be at fault. */
+    private void recordConduct(long now, Map<String, MeteredNode> nodes) {
+        boolean isZoneDown = now - sampledAt > Outages.MAX_GAP_SECONDS
+                || nodes.values().stream().noneMatch(MeteredNode::live);
+        nodes.forEach((name, node) -> node.conduct()
+                .finding()
+                .map(kind ->
+                        kind == Finding.Kind.DOUBTED && (node.conduct().announced() || !(node.live() || isZoneDown))
+                                ? Finding.Kind.ABSENT
+                                : kind)
+                .map(kind -> kind.mark(
+                        new Allocation(node.key(), "", "", "", name, node.key(), Reservation.NONE, Prices.NONE)))
+                .ifPresent(subject -> findings.extend(subject, sampledAt, now)));
     }
 
     private Prices asked(Billable each, Map<String, Long> deployed) {
@@ -102,28 +137,13 @@ public final class ObservationRecorder {
 
     /** Passes the observations to {@code queue}, and forgets them once it has accepted all of them. */
     public void flush(Consumer<Evidence> queue) {
-        ZoneQueue.batches(
-                        Evidence.MASTER,
-                        sampledAt,
-                        Stream.concat(closed.stream(), open.values().stream()).toList())
-                .forEach(queue);
-        closed.clear();
-        open.clear();
+        findings.flush(Finding.SEQUENCE, queue);
+        usage.flush(sampledAt, queue);
     }
 
     Checkpoint checkpoint() {
         Map<String, PriceHistory> made = new HashMap<>(offers);
         made.values().removeIf(PriceHistory.NONE::equals);
         return new Checkpoint(sampledAt, cap, made, replicas.toSave(cap.current()));
-    }
-
-    private void extend(Allocation allocation, long from, long to) {
-        Observation last = open.get(allocation.id());
-        if (last != null && last.to() == from && last.allocation().equals(allocation)) {
-            open.put(allocation.id(), new Observation(last.allocation(), last.from(), to));
-        } else if (open.size() + closed.size() < MAX_OBSERVATIONS) {
-            Optional.ofNullable(last).ifPresent(closed::add);
-            open.put(allocation.id(), new Observation(allocation, from, to));
-        }
     }
 }

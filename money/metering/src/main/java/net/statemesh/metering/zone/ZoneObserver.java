@@ -111,7 +111,7 @@ public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
             Stream<Billable> billables = Stream.concat(
                     probes.check(now, reported, currentNodes),
                     volumes.byName().values().stream().flatMap(List::stream).filter(hasProject));
-            recorder.sample(now, list.cap(), currentNodes, applications.byName(), billables);
+            recorder.sample(now, list, currentNodes, applications.byName(), billables);
             if (ZoneQueue.windowEnded(list, flushedAt, now)) {
                 recorder.flush(new ZoneQueue(client)::add);
                 recorder.checkpoint().write(client, limitsFrom);

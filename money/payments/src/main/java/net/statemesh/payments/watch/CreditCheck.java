@@ -23,6 +23,7 @@ public final class CreditCheck {
     private @Nullable Instant start;
     private Instant sampledAt = Instant.EPOCH;
     private long creditedAtStart;
+    private long lastCredited;
     private double workMicros;
     private Optional<Alert> verdict = Optional.empty();
 
@@ -46,7 +47,19 @@ public final class CreditCheck {
             workMicros += hourlyMicros * (gap.toSeconds() / 3600.0);
         }
         sampledAt = now;
+        lastCredited = creditedMicros;
         return verdict;
+    }
+
+    /** Discards the open window, because the zone rightly withholds the node's earnings. */
+    public void restart() {
+        start = null;
+        verdict = Optional.empty();
+    }
+
+    /** Keeps a fall of the owner's total, which a holdback allows, from hiding new earnings. Call it before {@link #sample}. */
+    public void allowFallTo(long creditedMicros) {
+        creditedAtStart -= Math.max(0, lastCredited - creditedMicros);
     }
 
     private Optional<Alert> judge(Instant since, long growthMicros) {

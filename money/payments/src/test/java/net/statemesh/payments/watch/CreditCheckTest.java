@@ -44,6 +44,17 @@ class CreditCheckTest {
         assertThat(check.sample(now.plus(Duration.ofHours(6)), 6000, credited)).isEmpty();
     }
 
+    @Test
+    void withheldAndReturnedEarningsRaiseNoAlert() {
+        run(Duration.ofHours(3), 6000, 0);
+        check.restart();
+        assertThat(run(Duration.ofHours(5), 6000, 6000)).isEmpty();
+        credited = 0;
+        check.allowFallTo(credited);
+
+        assertThat(run(Duration.ofHours(2), 6000, 6000)).isEmpty();
+    }
+
     private Optional<Alert> run(Duration time, long workPerHour, long creditPerHour) {
         Optional<Alert> last = Optional.empty();
         for (long minute = 0; minute < time.toMinutes(); minute++) {

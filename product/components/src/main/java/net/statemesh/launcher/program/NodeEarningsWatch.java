@@ -74,7 +74,8 @@ final class NodeEarningsWatch implements Daemon.Turn {
     private void check() {
         SettlementWatch watch = watch();
         List<Alert> alerts = new ArrayList<>(watch.check(LOG::info));
-        Optional<Alert> unpaid = credit.sample(clock.instant(), hourlyMicros(alerts), watch.creditedMicros());
+        Optional<Alert> unpaid =
+                credit.sample(clock.instant(), hourlyMicros(alerts, watch.creditedMicros()), watch.creditedMicros());
         unpaid.ifPresent(alerts::add);
         EarningsChoices choices = EarningsChoices.DEFAULT;
         try {
@@ -114,9 +115,11 @@ final class NodeEarningsWatch implements Daemon.Turn {
     }
 
     /** Claims must go on while the zone's API is unavailable, so the work then counts as none. */
-    private long hourlyMicros(List<Alert> alerts) {
+    private long hourlyMicros(List<Alert> alerts, long creditedMicros) {
         try (ApiClient api = api()) {
-            return new NodeWork(api, config.node()).leastHourlyMicros();
+            NodeWork work = new NodeWork(api, config.node());
+            work.excuse(credit, creditedMicros);
+            return work.leastHourlyMicros();
         } catch (StateMeshException e) {
             alerts.add(new Alert(Alert.Reason.UNREACHABLE, "The node cannot read its own pods. " + e.sentence()));
             return 0;

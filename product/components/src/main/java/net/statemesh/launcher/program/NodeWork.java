@@ -3,13 +3,16 @@ package net.statemesh.launcher.program;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import java.util.stream.Collectors;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.SystemNames;
+import net.statemesh.api.node.NodeStanding;
 import net.statemesh.api.node.NodeUse;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.price.Meter;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
@@ -17,6 +20,7 @@ import net.statemesh.api.price.Reservation;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.watch.CreditCheck;
 
 /** What a node reads about its own work, and how it stops working, with its own credentials. */
 record NodeWork(ApiClient api, String node) {
@@ -24,11 +28,7 @@ record NodeWork(ApiClient api, String node) {
 
     /** Returns the least that the node's ready replicas earn for its owner per hour, at the lowest prices that the zone may apply. */
     long leastHourlyMicros() {
-        JsonNode data = api.get("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + PriceList.NAME)
-                .path("data");
-        PriceList list = PriceList.of(data.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().asText())));
+        PriceList list = prices();
         Prices floor = new Prices(Meter.PRICED.stream().collect(Collectors.toMap(meter -> meter, _ -> 0L)))
                 .atLeastFloorOf(list.cap());
         Reservation size = api.list(ApiPaths.podsOn(node)).stream()
@@ -36,6 +36,24 @@ record NodeWork(ApiClient api, String node) {
                 .map(pod -> Reservation.requestedBy(Serialization.unmarshal(pod.toString(), Pod.class)))
                 .reduce(Reservation.NONE, Reservation::plus);
         return floor.hourlyMicros(size) * (PriceList.BASIS_POINTS - list.feeBasisPoints()) / PriceList.BASIS_POINTS;
+    }
+
+    /** Tells the check which of the node's earnings the zone may withhold or return to customers. */
+    void excuse(CreditCheck check, long creditedMicros) {
+        Node own = Serialization.unmarshal(api.get(ApiPaths.node(node)).toString(), Node.class);
+        if (!NodeStanding.serves(own)) {
+            check.restart();
+        } else if (prices().holdback().percent(TrustTier.of(own)) > 0) {
+            check.allowFallTo(creditedMicros);
+        }
+    }
+
+    private PriceList prices() {
+        JsonNode data = api.get("/api/v1/namespaces/" + PriceList.NAMESPACE + "/configmaps/" + PriceList.NAME)
+                .path("data");
+        return PriceList.of(data.propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asText())));
     }
 
     /** Asks the zone to move all replicas away, and returns false if it does that already. */

@@ -24,6 +24,11 @@ public record HoldbackTerms(int unvouchedPercent, int vouchedPercent, int second
         return tier == TrustTier.VOUCHED ? vouchedPercent : unvouchedPercent;
     }
 
+    /** Rounds up, so that many small amounts cannot avoid the holdback. */
+    public long heldMicros(TrustTier tier, long earnedMicros) {
+        return Math.ceilDiv(Math.multiplyExact(earnedMicros, percent(tier)), WHOLE_PERCENT);
+    }
+
     /** Returns the time for people, such as {@code 24h}. */
     public String time() {
         if (seconds % 3600 == 0) {
