@@ -2,11 +2,11 @@
 package net.statemesh.capacity.proof;
 
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,14 +19,14 @@ final class DiskStore implements Store {
 
     private static final int WORDS_PER_WRITE = 16_384;
 
-    private final FileStore disk;
+    private final File disk;
     private final FileChannel file;
     private final long reserveBytes;
     private long size;
 
     DiskStore(Path folder, long reserveBytes) throws IOException {
         this.reserveBytes = reserveBytes;
-        disk = Files.getFileStore(folder);
+        disk = folder.toFile();
         file = FileChannel.open(
                 Files.createTempFile(folder, "chunks", ""),
                 StandardOpenOption.READ,
@@ -36,8 +36,7 @@ final class DiskStore implements Store {
 
     /** Returns a store that never makes the kubelet evict pods. */
     static DiskStore onNode(Path folder) throws IOException {
-        return new DiskStore(
-                folder, DiskReserve.ofNode(Files.getFileStore(folder).getTotalSpace(), false) + MARGIN_BYTES);
+        return new DiskStore(folder, DiskReserve.ofNode(folder.toFile().getTotalSpace(), false) + MARGIN_BYTES);
     }
 
     @Override
