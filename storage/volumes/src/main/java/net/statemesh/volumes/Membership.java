@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Map;
 import java.util.Set;
 import net.statemesh.block.catalog.Command;
+import net.statemesh.block.catalog.Host;
 import net.statemesh.storage.catalog.Directory;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
@@ -17,6 +18,9 @@ public interface Membership {
 
     /** Called with the zone's nodes before each survey. */
     default void surveying(Map<String, Question.Standing> nodes) {}
+
+    /** Called before each survey with the lowest tier of each volume that may use unvouched nodes. */
+    default void allowing(Map<String, Host.Tier> lowestTiers) {}
 
     /** Called with each survey response from the catalog's leader. */
     default void surveyed(View zone) {}

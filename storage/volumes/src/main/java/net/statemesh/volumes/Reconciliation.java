@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.volume.Volume;
@@ -22,9 +24,11 @@ import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.CopyPlacement;
+import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.Recovery;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.machine.DnsNames;
+import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.volumes.backup.Backups;
@@ -154,20 +158,22 @@ final class Reconciliation {
 
     /** Returns whether the volume was taken over from a lost catalog. */
     private boolean recover(View zone) throws IOException, InterruptedException {
+        Map<String, Question.Standing> nodes = means.objects.standings();
+        Predicate<String> isVouched =
+                node -> !nodes.containsKey(node) || nodes.get(node).isVouched();
+        Set<String> recorded =
+                before.copies().stream().map(VolumeStatus.Copy::node).collect(Collectors.toSet());
         Map<String, VolumeState> remembered = new HashMap<>();
         zone.reports()
                 .forEach((node, report) -> Optional.ofNullable(
                                 report.unrecovered().get(id))
-                        .filter(entry -> id.equals(entry.id()))
+                        .filter(entry -> id.equals(entry.id()) && (isVouched.test(node) || recorded.contains(node)))
                         .ifPresent(entry -> remembered.put(node, entry)));
-        Optional<Command.Recover> recovery = Recovery.of(remembered);
+        Optional<Command.Recover> recovery = Recovery.of(remembered, isVouched);
         long catalogAgeMillis =
                 means.clock.millis() - means.membership.directory().generation();
         if (recovery.isEmpty() && !remembered.isEmpty() && catalogAgeMillis > REPORTING_TIME.toMillis()) {
-            recovery = Recovery.ofLastReplica(
-                    remembered,
-                    before.copies().stream().map(VolumeStatus.Copy::node).collect(Collectors.toSet()),
-                    means.objects.standings().keySet());
+            recovery = Recovery.ofLastReplica(remembered, recorded, nodes.keySet());
         }
         if (recovery.isPresent()) {
             means.storage.catalog().decide(recovery.get());
@@ -211,7 +217,16 @@ final class Reconciliation {
 
     /** Returns false while storage services start. That has no message, because clients take one for a refusal. */
     private boolean create(PersistentVolumeClaim wanted) throws IOException, InterruptedException {
-        int nodes = means.membership.nodes();
+        Host.Tier lowest = means.objects.lowestTier(project);
+        int excluded = (int) means.objects.standings().values().stream()
+                .filter(node -> !node.tier().isAtLeast(lowest))
+                .count();
+        int nodes = means.membership.nodes() - excluded;
+        if (nodes < 2 && excluded > 0) {
+            throw new IOException(
+                    "a volume needs two nodes of the project's lowest trust tier or higher, and this zone has " + nodes
+                            + ": ask its administrator for more, or lower the tier with statemesh projects trust");
+        }
         if (nodes < 2) {
             throw new IOException(
                     "a volume needs two nodes, and this zone has one: add a node, or start a zone with statemesh up --nodes 3");

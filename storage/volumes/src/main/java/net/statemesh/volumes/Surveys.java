@@ -15,10 +15,26 @@ import net.statemesh.storage.catalog.Question;
 record Surveys(ZoneObjects objects, Membership membership) {
     Question.Survey next() {
         Map<String, Question.Standing> nodes = new HashMap<>(objects.standings());
+        Map<String, Host.Tier> lowestTiers = lowestTiers();
         membership.surveying(Map.copyOf(nodes));
+        membership.allowing(lowestTiers);
         membership.controlServices().forEach(name -> nodes.put(name, new Question.Standing(name, Host.Use.CLOSED)));
         return new Question.Survey(
-                nodes, !nodes.isEmpty(), membership.directory().hasTrustedVoters() ? users() : Map.of());
+                nodes, !nodes.isEmpty(), membership.directory().hasTrustedVoters() ? users() : Map.of(), lowestTiers);
+    }
+
+    /** Returns the lowest tier of each volume whose project allows unvouched nodes. */
+    Map<String, Host.Tier> lowestTiers() {
+        Map<String, Host.Tier> tiers = new HashMap<>();
+        for (Volume volume : objects.volumes()) {
+            // A Volume of the same name in another project cannot lower the tier.
+            tiers.merge(
+                    volume.getMetadata().getName(),
+                    objects.lowestTier(volume.getMetadata().getNamespace()),
+                    (one, other) -> one.isAtLeast(other) ? one : other);
+        }
+        tiers.values().removeIf(Host.Tier.VOUCHED::equals);
+        return tiers;
     }
 
     /** A claim can name any volume, so only the claim in the volume's own project counts. */

@@ -157,7 +157,8 @@ public final class VolumeController implements AutoCloseable {
                 zone.hosts().stream()
                         .filter(host -> !Voter.isOnControlMachine(host.name()))
                         .toList(),
-                zone.volumes());
+                zone.volumes(),
+                new Surveys(objects, means.membership()).lowestTiers());
         for (Volume volume : volumes) {
             String id = volume.getMetadata().getName();
             Optional<Volume> restored = zone.find(id).flatMap(state -> RestoredVolume.updated(volume, state));

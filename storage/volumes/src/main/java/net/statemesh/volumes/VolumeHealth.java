@@ -36,7 +36,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                 .filter(each -> each.wasTaken() && !Backups.isTool(each.name()))
                 .map(each -> new VolumeStatus.Snapshot(each.name(), time(each.takenAtMillis()), each.sizeBytes()))
                 .toList();
-        String message = Stream.of(complaint, trouble(), fullness(claim))
+        String message = Stream.of(complaint, trouble(), trust(), fullness(claim))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(". "));
         return new VolumeStatus(
@@ -81,10 +81,13 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
         if (failedMount().isPresent()) {
             return Phase.UNAVAILABLE;
         }
-        if (whole < 2 && head().filter(HeadStatus::serving).isEmpty()) {
+        if ((whole < 2 || lacksVouchedReplica())
+                && head().filter(HeadStatus::serving).isEmpty()) {
             return Phase.UNAVAILABLE;
         }
-        return whole < state.copies().wanted() ? Phase.DEGRADED : state.filling() ? Phase.FILLING : Phase.HEALTHY;
+        return whole < state.copies().wanted() || lacksVouchedReplica()
+                ? Phase.DEGRADED
+                : state.filling() ? Phase.FILLING : Phase.HEALTHY;
     }
 
     /** Only the node that has the volume now counts: a node that lost it to another one has a failed mount, too. */
@@ -123,6 +126,29 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                         + " minutes it is rebuilt on another node with free space";
             case HEALTHY, FILLING, DELETED -> "";
         };
+    }
+
+    private boolean lacksVouchedReplica() {
+        return !state.copies().unvouched().isEmpty()
+                && copies().stream()
+                        .noneMatch(copy -> copy.whole() && state.copies().isVouched(copy.node()));
+    }
+
+    private String trust() {
+        if (phase() == Phase.PENDING) {
+            boolean onlyUnvouchedFit = state.copies().placed().isEmpty()
+                    && !placement.hasVouchedCandidate(state)
+                    && zone.hosts().stream().anyMatch(host -> !host.isVouched());
+            return onlyUnvouchedFit ? "it needs free space on a vouched node" : "";
+        }
+        if (lacksVouchedReplica()) {
+            return "no replica on a vouched node is in sync, and every write must reach a vouched node";
+        }
+        List<String> belowTier = placement.belowTier(state);
+        return belowTier.isEmpty()
+                ? ""
+                : "its replicas on " + String.join(", ", belowTier)
+                        + " are below the project's lowest trust tier, and stay until at least two others are in sync";
     }
 
     private String fullness(String claim) {

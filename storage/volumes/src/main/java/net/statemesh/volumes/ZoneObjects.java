@@ -22,12 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import net.statemesh.api.ConditionTypes;
-import net.statemesh.api.Labels;
-import net.statemesh.api.StatusConditions;
 import net.statemesh.api.files.FileSystemNames;
-import net.statemesh.api.node.NodeUse;
-import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
+import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectTrust;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeStatus;
@@ -54,6 +52,7 @@ final class ZoneObjects implements AutoCloseable {
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<ResourceQuota> quotas;
     private final SharedIndexInformer<Secret> keys;
+    private final SharedIndexInformer<Project> projects;
 
     ZoneObjects(KubernetesClient client) {
         this.client = client;
@@ -65,6 +64,7 @@ final class ZoneObjects implements AutoCloseable {
         quotas = follow(client.resourceQuotas().inAnyNamespace());
         keys = follow(client.secrets().inNamespace(VolumeNames.KEY_NAMESPACE));
         keys.addIndexers(Map.of(BY_FINGERPRINT, ZoneObjects::fingerprint));
+        projects = client.resources(Project.class).runnableInformer(0).exceptionHandler((_, _) -> true);
         informers.forEach(SharedIndexInformer::start);
     }
 
@@ -94,8 +94,20 @@ final class ZoneObjects implements AutoCloseable {
         }));
     }
 
+    /** Projects matter only for their lowest tier, so they are watched from the first unvouched node on. */
     boolean isSynced() {
-        return informers.stream().allMatch(SharedIndexInformer::hasSynced);
+        if (!informers.stream().allMatch(SharedIndexInformer::hasSynced)) {
+            return false;
+        }
+        if (nodes().stream().allMatch(node -> TrustTier.of(node) == TrustTier.VOUCHED)) {
+            return true;
+        }
+        var _ = projects.start(); // Further calls have no effect.
+        return projects.hasSynced();
+    }
+
+    Host.Tier lowestTier(String project) {
+        return Standings.tier(ProjectTrust.of(projects.getStore().getByKey(project)));
     }
 
     /** Returns the claims for StateMesh volumes, including bound ones whose class was deleted. */
@@ -188,29 +200,7 @@ final class ZoneObjects implements AutoCloseable {
     }
 
     Map<String, Question.Standing> standings() {
-        return nodes().stream()
-                .collect(Collectors.toMap(
-                        node -> node.getMetadata().getName(),
-                        node -> new Question.Standing(
-                                node.getMetadata()
-                                        .getLabels()
-                                        .getOrDefault(
-                                                Labels.OPERATOR,
-                                                node.getMetadata().getName()),
-                                use(node))));
-    }
-
-    private static Host.Use use(Node node) {
-        Seat.State seat = StatusConditions.of(node, ConditionTypes.ELECTED)
-                .flatMap(elected -> Seat.State.ofReason(elected.getReason()))
-                .orElse(Seat.State.NO_ELECTIONS);
-        NodeUse wanted = NodeUse.of(node);
-        if (seat.isExpelled() || wanted.stage() == NodeUse.Stage.DRAINING || wanted.stage() == NodeUse.Stage.DRAINED) {
-            return Host.Use.LEAVING;
-        }
-        boolean isTainted = node.getSpec() != null
-                && node.getSpec().getTaints().stream().anyMatch(taint -> !"PreferNoSchedule".equals(taint.getEffect()));
-        return seat.takesWork() && wanted.isOpen() && !isTainted ? Host.Use.OPEN : Host.Use.CLOSED;
+        return Standings.of(nodes());
     }
 
     boolean hasKey(VolumeState volume) {
@@ -238,5 +228,6 @@ final class ZoneObjects implements AutoCloseable {
     @Override
     public void close() {
         informers.forEach(SharedIndexInformer::stop);
+        projects.stop();
     }
 }

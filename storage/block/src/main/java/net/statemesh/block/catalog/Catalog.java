@@ -96,7 +96,13 @@ public final class Catalog {
         }
         return old.with(
                 old.term(),
-                new Copies(copies.wanted(), copies.fast(), place.placed(), place.leaving(), copies.inStep()),
+                new Copies(
+                        copies.wanted(),
+                        copies.fast(),
+                        place.placed(),
+                        place.leaving(),
+                        copies.inStep(),
+                        place.unvouched()),
                 old.snapshots());
     }
 
@@ -128,7 +134,13 @@ public final class Catalog {
                         new Term(term.epoch(), term.head(), term.token(), term.attachment(), update.change()),
                         inStep.isEmpty()
                                 ? copies
-                                : new Copies(copies.wanted(), copies.fast(), copies.placed(), copies.leaving(), inStep),
+                                : new Copies(
+                                        copies.wanted(),
+                                        copies.fast(),
+                                        copies.placed(),
+                                        copies.leaving(),
+                                        inStep,
+                                        copies.unvouched()),
                         new Snapshots(old.snapshots().lastId(), snapshots))
                 .with(
                         old.sizeBytes(),

@@ -26,7 +26,16 @@ public sealed interface Command {
     record RemoveSnapshot(String volume, int id) implements Command {}
 
     /** Applies only if the volume still has this revision, and all in-sync replicas stay. */
-    record Place(String volume, long revision, List<String> placed, List<String> leaving) implements Command {}
+    record Place(String volume, long revision, List<String> placed, List<String> leaving, List<String> unvouched)
+            implements Command {
+        public Place {
+            unvouched = unvouched == null ? List.of() : unvouched; // earlier versions store none
+        }
+
+        public Place(String volume, long revision, List<String> placed, List<String> leaving) {
+            this(volume, revision, placed, leaving, List.of());
+        }
+    }
 
     /**
      * Makes a node the primary of the epoch after {@code epoch}.

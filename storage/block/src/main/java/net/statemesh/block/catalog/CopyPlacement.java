@@ -12,12 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.block.catalog.VolumeState.Copies;
 
 /**
  * Chooses the nodes for volume replicas. Volumes are thin-provisioned, but placement reserves their full size, so that
  * customers cannot overfill a disk. Snapshots are not reserved. Each planning round needs a new instance. {@link #plan}
  * must not overlap other calls.
+ *
+ * <p>Replicas go only to nodes of the volume's lowest tier or higher, and one of them is always on a vouched node.
  */
 public final class CopyPlacement {
     /** How long to wait for an unreachable node while writes continue. Catching up is far cheaper than a rebuild. */
@@ -33,8 +36,15 @@ public final class CopyPlacement {
     private final Map<String, Long> reservedBytes = new HashMap<>();
     private final Map<String, Integer> copiesOn = new HashMap<>();
     private final Set<String> shedding = new HashSet<>();
+    private final Map<String, Host.Tier> lowestTiers;
 
     public CopyPlacement(List<Host> all, List<VolumeState> volumes) {
+        this(all, volumes, Map.of());
+    }
+
+    /** @param lowestTiers by volume; a volume without an entry needs vouched nodes */
+    public CopyPlacement(List<Host> all, List<VolumeState> volumes, Map<String, Host.Tier> lowestTiers) {
+        this.lowestTiers = lowestTiers;
         all.forEach(host -> hosts.put(host.name(), host));
         for (VolumeState volume : volumes) {
             volume.copies().placed().forEach(node -> reserve(node, volume));
@@ -50,24 +60,72 @@ public final class CopyPlacement {
         List<String> placed = new ArrayList<>(copies.placed());
         List<String> leaving = new ArrayList<>(copies.leaving());
         // Until enough replicas are in sync, writes may need even a stale one.
-        if (copies.inStep().size() >= copies.wanted()) {
-            placed.removeIf(node -> leaving.contains(node) && !copies.inStep().containsKey(node));
+        if (copies.inStep().keySet().stream().anyMatch(copies::isVouched)) {
+            placed.removeIf(node -> leaving.contains(node)
+                    && !copies.inStep().containsKey(node)
+                    && copies.inStep().size() >= copies.neededWithout(node));
             leaving.retainAll(placed);
         }
         for (String node : List.copyOf(placed)) {
-            if (!leaving.contains(node) && needsReplacement(node, volume, placed) && replace(volume, placed, leaving)) {
+            if (!leaving.contains(node)
+                    && (needsReplacement(node, volume, placed)
+                            || staying(placed, leaving).noneMatch(Host::isVouched))
+                    && replace(volume, node, placed, leaving)) {
                 leaving.add(node);
                 shedding.add(node);
             }
         }
+        // A node below the tier may know the key, so the volume rather continues with two replicas.
+        for (String node : belowTier(volume)) {
+            if (placed.contains(node) && !leaving.contains(node) && placed.size() - leaving.size() > 2) {
+                leaving.add(node);
+            }
+        }
         boolean found = true;
         while (found && placed.size() - leaving.size() < copies.wanted()) {
-            found = replace(volume, placed, leaving);
+            found = replace(volume, "", placed, leaving);
         }
-        boolean isSame = placed.equals(copies.placed()) && leaving.equals(copies.leaving());
+        List<String> unvouched =
+                placed.stream().filter(node -> isUnvouched(node, copies)).toList();
+        boolean isSame = placed.equals(copies.placed())
+                && leaving.equals(copies.leaving())
+                && unvouched.equals(copies.unvouched());
         return isSame || placed.size() < 2
                 ? Optional.empty()
-                : Optional.of(new Command.Place(volume.id(), volume.revision(), placed, leaving));
+                : Optional.of(new Command.Place(volume.id(), volume.revision(), placed, leaving, unvouched));
+    }
+
+    /** A node that has left the zone has no tier any more, so it keeps the recorded one. */
+    private boolean isUnvouched(String node, Copies copies) {
+        Host host = hosts.get(node);
+        boolean wasUnvouched = copies.unvouched().contains(node);
+        return host == null ? wasUnvouched : !host.isVouched() || (wasUnvouched && host.use() == Host.Use.LEAVING);
+    }
+
+    private Stream<Host> staying(List<String> placed, List<String> leaving) {
+        return placed.stream()
+                .filter(node -> !leaving.contains(node))
+                .flatMap(node -> Stream.ofNullable(hosts.get(node)));
+    }
+
+    private boolean isAllowed(Host host, VolumeState volume) {
+        return host.tier().isAtLeast(lowestTiers.getOrDefault(volume.id(), Host.Tier.VOUCHED));
+    }
+
+    /** Returns the nodes that have a replica although their tier is too low for the volume. */
+    public List<String> belowTier(VolumeState volume) {
+        return staying(volume.copies().placed(), List.of())
+                .filter(host -> !isAllowed(host, volume))
+                .map(Host::name)
+                .toList();
+    }
+
+    /** Returns whether a vouched node could take a further replica. */
+    public boolean hasVouchedCandidate(VolumeState volume) {
+        return hosts.values().stream()
+                .anyMatch(host -> host.isVouched()
+                        && !volume.copies().placed().contains(host.name())
+                        && refusal(host, volume).isEmpty());
     }
 
     private boolean needsReplacement(String node, VolumeState volume, List<String> placed) {
@@ -75,20 +133,28 @@ public final class CopyPlacement {
         if (host == null
                 || host.silentMillis() > PATIENCE_MILLIS
                 || host.use() == Host.Use.LEAVING
+                || !isAllowed(host, volume)
                 || host.failing().contains(volume.id())) {
             return true;
         }
-        boolean writesWait = placed.stream()
-                        .map(hosts::get)
-                        .filter(each -> each != null && !each.isAway())
-                        .count()
-                == 1;
-        return host.isAway()
-                ? writesWait
-                : host.copiesBytes() > MAX_USED_RATIO * host.roomBytes() && !shedding.contains(node);
+        if (host.isAway()) {
+            List<Host> reachable =
+                    staying(placed, List.of()).filter(each -> !each.isAway()).toList();
+            // Writes wait for two replicas, of which one is on a vouched node.
+            return reachable.size() == 1
+                    || (host.isVouched()
+                            && !reachable.isEmpty()
+                            && reachable.stream().noneMatch(Host::isVouched));
+        }
+        boolean exceedsProof = !host.isVouched() && reserved(host) > host.roomBytes();
+        return (exceedsProof || host.copiesBytes() > MAX_USED_RATIO * host.roomBytes()) && !shedding.contains(node);
     }
 
-    private boolean replace(VolumeState volume, List<String> placed, List<String> leaving) {
+    /** @param replaced the node that is about to leave, or empty for an additional replica */
+    private boolean replace(VolumeState volume, String replaced, List<String> placed, List<String> leaving) {
+        boolean keepsVouched = staying(placed, leaving)
+                .anyMatch(host ->
+                        host.isVouched() && !host.isAway() && !host.name().equals(replaced));
         Set<String> operators = placed.stream()
                 .map(hosts::get)
                 .filter(Objects::nonNull)
@@ -96,6 +162,7 @@ public final class CopyPlacement {
                 .collect(Collectors.toSet());
         Optional<Host> best = hosts.values().stream()
                 .filter(host -> !placed.contains(host.name()) || leaving.contains(host.name()))
+                .filter(host -> keepsVouched || host.isVouched())
                 .filter(host -> refusal(host, volume).isEmpty())
                 .min(Comparator.comparing((Host host) -> operators.contains(host.operator()))
                         .thenComparingDouble(host -> (double) reserved(host) / host.roomBytes()));
@@ -112,6 +179,7 @@ public final class CopyPlacement {
     public List<String> refusals(VolumeState volume) {
         return hosts.values().stream()
                 .filter(host -> !volume.copies().placed().contains(host.name()))
+                .sorted(Comparator.comparing(Host::tier).reversed())
                 .flatMap(host -> refusal(host, volume).stream())
                 .toList();
     }
@@ -126,6 +194,9 @@ public final class CopyPlacement {
     }
 
     private Optional<String> refusal(Host host, VolumeState volume) {
+        if (!isAllowed(host, volume)) {
+            return Optional.of(host.name() + " is below the project's lowest trust tier");
+        }
         if (host.isAway()) {
             return Optional.of(host.name() + " does not respond");
         }

@@ -51,7 +51,8 @@ public final class Dependence {
                     : Optional.of("it stores volume replicas or the volume catalog");
         }
         long stopping = volumes.stream()
-                .filter(volume -> stayingOf(volume.copies().inStep().keySet()) < COPIES_THAT_SERVE)
+                .filter(volume -> stayingOf(volume.copies().inStep().keySet()) < COPIES_THAT_SERVE
+                        || isLastVouched(node, volume.copies()))
                 .count();
         if (stopping > 0) {
             return Optional.of("volumes that need another node for their replica first: " + stopping
@@ -60,6 +61,11 @@ public final class Dependence {
         return voters.contains(node) && 2 * stayingOf(voters) <= voters.size()
                 ? Optional.of("the volume catalog needs a majority of " + String.join(", ", voters))
                 : Optional.empty();
+    }
+
+    private boolean isLastVouched(String node, VolumeState.Copies copies) {
+        return copies.isVouched(node)
+                && copies.inStep().keySet().stream().filter(copies::isVouched).noneMatch(staying::contains);
     }
 
     private long stayingOf(Collection<String> nodes) {

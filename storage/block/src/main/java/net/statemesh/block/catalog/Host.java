@@ -19,7 +19,8 @@ public record Host(
         long freeBytes,
         long copiesBytes,
         long syncMicros,
-        Set<String> failing) {
+        Set<String> failing,
+        Tier tier) {
     /** Only disks with power-loss protection sync this fast. */
     public static final long FAST_SYNC_MICROS = 500;
 
@@ -31,6 +32,37 @@ public record Host(
         CLOSED,
         /** Its replicas move to other nodes. */
         LEAVING
+    }
+
+    /** How far the zone trusts a node, from the lowest tier to the highest. */
+    public enum Tier {
+        PROBATION,
+        MEASURED,
+        VOUCHED;
+
+        public boolean isAtLeast(Tier other) {
+            return compareTo(other) >= 0;
+        }
+    }
+
+    public Host {
+        tier = tier == null ? Tier.VOUCHED : tier; // earlier versions send none
+    }
+
+    public Host(
+            String name,
+            String operator,
+            Use use,
+            long silentMillis,
+            long freeBytes,
+            long copiesBytes,
+            long syncMicros,
+            Set<String> failing) {
+        this(name, operator, use, silentMillis, freeBytes, copiesBytes, syncMicros, failing, Tier.VOUCHED);
+    }
+
+    public boolean isVouched() {
+        return tier == Tier.VOUCHED;
     }
 
     public boolean isAway() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,15 @@ public final class Recovery {
      * @param remembered the entries for one volume, by node
      */
     public static Optional<Command.Recover> of(Map<String, VolumeState> remembered) {
+        return of(remembered, _ -> true);
+    }
+
+    /** Returns only an entry that a vouched node remembers. Other nodes can merely confirm it. */
+    public static Optional<Command.Recover> of(Map<String, VolumeState> remembered, Predicate<String> isVouched) {
+        List<VolumeState> trusted = remembered.entrySet().stream()
+                .filter(each -> isVouched.test(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
         return remembered.entrySet().stream()
                 .filter(each -> each.getValue().copies().placed().contains(each.getKey()))
                 .map(Map.Entry::getValue)
@@ -33,6 +43,7 @@ public final class Recovery {
                 .filter(same -> same.size() >= 2
                         && 2 * same.size() > same.getFirst().copies().placed().size())
                 .flatMap(List::stream)
+                .filter(trusted::contains)
                 .max(Comparator.comparingLong(VolumeState::revision))
                 .map(Recovery::command);
     }

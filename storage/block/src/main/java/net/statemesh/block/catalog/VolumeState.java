@@ -41,9 +41,33 @@ public record VolumeState(
      * @param placed nodes that have or will get a replica
      * @param leaving placed nodes whose replica is being replaced
      * @param inStep the identities of the in-sync replicas by node; empty before the first primary
+     * @param unvouched placed nodes that the zone does not vouch for
      */
     public record Copies(
-            int wanted, boolean fast, List<String> placed, List<String> leaving, Map<String, Long> inStep) {}
+            int wanted,
+            boolean fast,
+            List<String> placed,
+            List<String> leaving,
+            Map<String, Long> inStep,
+            List<String> unvouched) {
+        public Copies {
+            unvouched = unvouched == null ? List.of() : unvouched; // earlier versions store none
+        }
+
+        public Copies(int wanted, boolean fast, List<String> placed, List<String> leaving, Map<String, Long> inStep) {
+            this(wanted, fast, placed, leaving, inStep, List.of());
+        }
+
+        /** Beside unvouched nodes, one that is no longer placed does not count, because its tier is not recorded. */
+        public boolean isVouched(String node) {
+            return unvouched.isEmpty() || (placed.contains(node) && !unvouched.contains(node));
+        }
+
+        /** Returns how many other replicas must be in sync before this one leaves. An unvouched one needs no successor. */
+        public int neededWithout(String node) {
+            return isVouched(node) ? wanted : Math.max(2, Math.min(wanted, placed.size() - leaving.size()));
+        }
+    }
 
     /** Snapshot ids are never reused. */
     public record Snapshots(int lastId, List<Snapshot> all) {

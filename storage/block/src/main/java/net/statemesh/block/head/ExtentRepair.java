@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Answer.Plain;
@@ -16,7 +15,7 @@ import net.statemesh.block.store.Geometry;
 /**
  * Makes one extent of one view equal on the given replicas. The caller must block writes to it. The most common digest
  * of the undamaged in-sync replicas wins, which needs the least work and outvotes a faulty disk. If all of those in
- * sync are damaged, the rest are marked as damaged too.
+ * sync are damaged, the rest are marked as damaged too. Unvouched nodes count only if no vouched one has the extent.
  *
  * @param ended receives whether the replicas are now equal
  */
@@ -34,8 +33,12 @@ record ExtentRepair(Geometry geometry, List<ReplicaClient> links, int view, int 
     }
 
     private void choose(List<Long> digests) {
+        List<ReplicaClient> intact = ReplicaClient.those(links, digests, digest -> digest != Blocks.DAMAGED);
+        boolean vouchedDecide =
+                intact.stream().anyMatch(link -> link.isVouched() && link.role() == ReplicaClient.Role.IN_STEP);
         List<Long> trusted = IntStream.range(0, links.size())
                 .filter(i -> links.get(i).role() == ReplicaClient.Role.IN_STEP)
+                .filter(i -> !vouchedDecide || links.get(i).isVouched())
                 .mapToObj(digests::get)
                 .toList();
         if (trusted.isEmpty()) {
@@ -46,17 +49,18 @@ record ExtentRepair(Geometry geometry, List<ReplicaClient> links, int view, int 
                 trusted,
                 Comparator.comparingInt(
                         digest -> digest == Blocks.DAMAGED ? 0 : Collections.frequency(trusted, digest)));
-        List<ReplicaClient> wrong = those(links, digests, digest -> digest != right);
+        List<ReplicaClient> wrong = ReplicaClient.those(links, digests, digest -> digest != right);
         if (wrong.isEmpty()) {
             ended.accept(true);
             return;
         }
         ReplicaClient.askAll(wrong, new Request.Adopt(view, extent, right), answers -> {
-            List<ReplicaClient> lacking = those(wrong, answers, answer -> answer != Plain.DONE);
+            List<ReplicaClient> lacking = ReplicaClient.those(wrong, answers, answer -> answer != Plain.DONE);
             if (lacking.isEmpty()) {
                 ended.accept(true);
             } else {
-                transfer(links.get(digests.indexOf(right)), lacking, right);
+                List<ReplicaClient> sources = ReplicaClient.those(links, digests, digest -> digest == right);
+                transfer(Collections.max(sources, Comparator.comparing(ReplicaClient::isVouched)), lacking, right);
             }
         });
     }
@@ -75,12 +79,5 @@ record ExtentRepair(Geometry geometry, List<ReplicaClient> links, int view, int 
                 ended.accept(false);
             }
         });
-    }
-
-    private static <T> List<ReplicaClient> those(List<ReplicaClient> asked, List<T> answers, Predicate<T> wanted) {
-        return IntStream.range(0, asked.size())
-                .filter(i -> wanted.test(answers.get(i)))
-                .mapToObj(asked::get)
-                .toList();
     }
 }

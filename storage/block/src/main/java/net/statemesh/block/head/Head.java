@@ -2,7 +2,6 @@
 package net.statemesh.block.head;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,8 @@ import net.statemesh.block.store.Geometry;
  * The primary of a volume for one epoch.
  *
  * <p>A write goes to all in-sync and joining replicas. It completes when every in-sync replica, and at least two disks,
- * have synced it. Otherwise it waits indefinitely, because an error would shut the file system down.
+ * have synced it, and one of them is on a vouched node. Otherwise it waits indefinitely, because an error would shut
+ * the file system down.
  *
  * <p>A read tries the in-sync replicas in turn, the local one first. It completes only while all of them grant a lease,
  * so a fenced primary cannot return stale data. A range lock orders overlapping requests, and none starts until
@@ -93,15 +93,17 @@ public final class Head {
     }
 
     private void replicate(Request request, Runnable done) {
-        when(
-                () -> members.written().size() >= ReplicaMembership.LEAST,
-                () -> ReplicaClient.askAll(members.written(), request, answers -> {
-                    if (Collections.frequency(answers, Answer.Plain.DONE) >= ReplicaMembership.LEAST) {
-                        done.run();
-                    } else {
-                        replicate(request, done);
-                    }
-                }));
+        when(() -> ReplicaMembership.suffice(members.written()), () -> send(members.written(), request, done));
+    }
+
+    private void send(List<ReplicaClient> links, Request request, Runnable done) {
+        ReplicaClient.askAll(links, request, answers -> {
+            if (ReplicaMembership.suffice(ReplicaClient.those(links, answers, Answer.Plain.DONE::equals))) {
+                done.run();
+            } else {
+                replicate(request, done);
+            }
+        });
     }
 
     /**
@@ -138,7 +140,8 @@ public final class Head {
             Request request, Predicate<Answer> accept, List<ReplicaClient> refused, Consumer<Boolean> done) {
         Optional<ReplicaClient> nearest = members.in(Role.IN_STEP).stream()
                 .filter(link -> !refused.contains(link))
-                .max(Comparator.comparing(link -> link.node.equals(world.node())));
+                .max(Comparator.comparing((ReplicaClient link) -> link.node.equals(world.node()))
+                        .thenComparing(ReplicaClient::isVouched));
         nearest.ifPresentOrElse(
                 link -> link.ask(request, answer -> {
                     if (accept.test(answer)) {
@@ -191,7 +194,7 @@ public final class Head {
         troubles.values().removeIf(String::isEmpty);
         List<ReplicaClient> written = members.written();
         boolean serves = maintenance.isSettled()
-                && written.size() >= ReplicaMembership.LEAST
+                && ReplicaMembership.suffice(written)
                 && written.stream().allMatch(ReplicaClient::isSound);
         return new HeadStatus(
                 volume().term().epoch(),

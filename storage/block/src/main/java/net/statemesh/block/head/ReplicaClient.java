@@ -5,8 +5,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import net.statemesh.block.copy.Answer;
 import net.statemesh.block.copy.Answer.Plain;
 import net.statemesh.block.copy.Call;
@@ -59,6 +62,7 @@ final class ReplicaClient {
     final String node;
 
     private final Context context;
+    private final BooleanSupplier isVouched;
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
     private Surroundings.@Nullable Connection connection;
     private Role role = Role.OUT;
@@ -76,7 +80,8 @@ final class ReplicaClient {
     private long progressAtMillis;
     private long leaseEndMillis;
 
-    ReplicaClient(Context context, String node) {
+    ReplicaClient(Context context, String node, BooleanSupplier isVouched) {
+        this.isVouched = isVouched;
         this.context = context;
         this.node = node;
         connectAtMillis = now();
@@ -100,6 +105,14 @@ final class ReplicaClient {
         }
     }
 
+    /** Returns the replicas that gave a wanted response. */
+    static <T> List<ReplicaClient> those(List<ReplicaClient> asked, List<T> answers, Predicate<T> wanted) {
+        return IntStream.range(0, asked.size())
+                .filter(i -> wanted.test(answers.get(i)))
+                .mapToObj(asked::get)
+                .toList();
+    }
+
     void ask(Request request, Consumer<Answer> answered) {
         if (role == Role.OUT) {
             answered.accept(GIVEN_UP);
@@ -112,6 +125,10 @@ final class ReplicaClient {
         if (isOpen) {
             send(lastId, request);
         }
+    }
+
+    boolean isVouched() {
+        return isVouched.getAsBoolean();
     }
 
     Role role() {

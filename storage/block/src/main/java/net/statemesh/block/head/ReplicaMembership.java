@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaMembership {
     /** The minimum number of disks for an acknowledged write. */
-    static final int LEAST = 2;
+    private static final int LEAST = 2;
 
     private final ReplicaClient.Context context;
     private final Map<String, ReplicaClient> links = new TreeMap<>();
@@ -37,6 +37,20 @@ final class ReplicaMembership {
         volume = won.volume();
         volume.copies().inStep().forEach((node, identity) -> link(node).become(Role.IN_STEP, identity));
         won.suspects().forEach(node -> link(node).excuse(-ReplicaClient.SILENCE_MILLIS));
+    }
+
+    /** Returns whether a write on these replicas may be acknowledged. One of them must be on a vouched node. */
+    static boolean suffice(List<ReplicaClient> replicas) {
+        return replicas.size() >= LEAST && hasVouched(replicas);
+    }
+
+    private static boolean hasVouched(List<ReplicaClient> replicas) {
+        for (ReplicaClient replica : replicas) {
+            if (replica.isVouched()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     VolumeState volume() {
@@ -124,7 +138,7 @@ final class ReplicaMembership {
                 link.become(Role.JOINING, link.identity());
             }
         }
-        if (in(Role.IN_STEP).isEmpty() && written().size() >= LEAST) {
+        if (in(Role.IN_STEP).isEmpty() && suffice(written())) {
             written().forEach(this::admit); // The volume is new, so all replicas are empty.
         }
         List<ReplicaClient> dropped = proposal == null ? toDrop() : List.of();
@@ -135,16 +149,16 @@ final class ReplicaMembership {
 
     private boolean isWanted(String node) {
         VolumeState.Copies copies = volume.copies();
-        return copies.placed().contains(node) && !(copies.leaving().contains(node) && hasEnoughWithoutLeavers());
+        return copies.placed().contains(node)
+                && !(copies.leaving().contains(node) && hasEnoughWithoutLeavers(copies.neededWithout(node)));
     }
 
-    private boolean hasEnoughWithoutLeavers() {
+    private boolean hasEnoughWithoutLeavers(int needed) {
         VolumeState.Copies copies = volume.copies();
-        return those(link -> link.role() == Role.IN_STEP
-                                && link.isSound()
-                                && !copies.leaving().contains(link.node))
-                        .size()
-                >= copies.wanted();
+        List<ReplicaClient> staying = those(link -> link.role() == Role.IN_STEP
+                && link.isSound()
+                && !copies.leaving().contains(link.node));
+        return staying.size() >= needed && hasVouched(staying);
     }
 
     /** If writes cannot continue anyway, an unresponsive replica stays in sync: it may be the only survivor. */
@@ -153,7 +167,7 @@ final class ReplicaMembership {
         if (inStep.stream().noneMatch(ReplicaClient::isSound)) {
             return List.of();
         }
-        boolean canGoOn = written().stream().filter(ReplicaClient::isSound).count() >= LEAST;
+        boolean canGoOn = suffice(those(link -> link.role() != Role.OUT && link.isSound()));
         return inStep.stream()
                 .filter(link -> link.isStranger() || (canGoOn && !link.trouble().isEmpty()) || !isWanted(link.node))
                 .toList();
@@ -186,6 +200,8 @@ final class ReplicaMembership {
     }
 
     private ReplicaClient link(String node) {
-        return links.computeIfAbsent(node, _ -> new ReplicaClient(context, node));
+        return links.computeIfAbsent(
+                node,
+                _ -> new ReplicaClient(context, node, () -> volume.copies().isVouched(node)));
     }
 }

@@ -46,6 +46,9 @@ public final class CatalogServer implements AutoCloseable {
 
     private static final int MAX_QUESTIONS_PER_LINE = 256;
 
+    /** The response to a survey has all reports in one frame, which a single node must not fill. */
+    private static final int MAX_UNVOUCHED_QUESTION_BYTES = 256 << 10;
+
     private final Path folder;
     private final String node;
     private final Supplier<Directory> directory;
@@ -102,6 +105,9 @@ public final class CatalogServer implements AutoCloseable {
 
     private Optional<View> answer(String peer, byte[] json) {
         try {
+            if (json.length > MAX_UNVOUCHED_QUESTION_BYTES && roster.isUnvouched(peer)) {
+                throw new IOException("the query has more than " + MAX_UNVOUCHED_QUESTION_BYTES + " bytes");
+            }
             Question question = Json.read(json, Question.class);
             recordReport(peer, question);
             CatalogLog current = log;
@@ -222,9 +228,9 @@ public final class CatalogServer implements AutoCloseable {
         if (turnsLed > TURNS_BEFORE_PLANS) {
             current.beginChange(wanted);
             List<VolumeState> volumes = current.read().volumes();
-            CopyPlacement placement = new CopyPlacement(roster.hosts(volumes, List.of()), volumes);
+            Optional<CopyPlacement> placement = roster.placement(volumes, directory.get());
             for (Command.Place place : volumes.stream()
-                    .flatMap(volume -> placement.plan(volume).stream())
+                    .flatMap(volume -> placement.flatMap(known -> known.plan(volume)).stream())
                     .toList()) {
                 current.write(place);
                 LOG.info("event=placed volume={} nodes={} leaving={}", place.volume(), place.placed(), place.leaving());

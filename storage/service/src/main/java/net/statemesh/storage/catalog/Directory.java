@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param founding whether voters without a log create a catalog instead of waiting for a leader
  * @param generation changes when control machines replace a lost catalog with an empty one; 0 where nodes vote
  * @param nodeAddresses the mesh address of each enrolled node; null in a zone without grants, or from an earlier release
+ * @param hasUnvouchedNodes whether some of those nodes are unvouched, so that placement must wait for their tiers
  */
 public record Directory(
         List<Voter> voters,
@@ -23,7 +24,18 @@ public record Directory(
         boolean founding,
         String controllerAddress,
         long generation,
-        @Nullable Map<String, String> nodeAddresses) {
+        @Nullable Map<String, String> nodeAddresses,
+        boolean hasUnvouchedNodes) {
+    public Directory(
+            List<Voter> voters,
+            List<Voter> next,
+            boolean founding,
+            String controllerAddress,
+            long generation,
+            @Nullable Map<String, String> nodeAddresses) {
+        this(voters, next, founding, controllerAddress, generation, nodeAddresses, false);
+    }
+
     public Directory(
             List<Voter> voters, List<Voter> next, boolean founding, String controllerAddress, long generation) {
         this(voters, next, founding, controllerAddress, generation, null);
@@ -34,7 +46,11 @@ public record Directory(
     }
 
     public Directory withNodeAddresses(@Nullable Map<String, String> addresses) {
-        return new Directory(voters, next, founding, controllerAddress, generation, addresses);
+        return withNodes(addresses, hasUnvouchedNodes);
+    }
+
+    public Directory withNodes(@Nullable Map<String, String> addresses, boolean someAreUnvouched) {
+        return new Directory(voters, next, founding, controllerAddress, generation, addresses, someAreUnvouched);
     }
 
     /** A node's certificate counts only at the address of its current grant, which the mesh authenticates. */

@@ -30,10 +30,21 @@ public sealed interface Question {
      *
      * @param complete whether {@code nodes} lists all nodes of the zone
      * @param users for each volume in the API, the nodes with a pod that uses it; empty where nodes vote
+     * @param lowestTiers by volume; a volume without an entry needs vouched nodes
      */
-    record Survey(Map<String, Standing> nodes, boolean complete, Map<String, Set<String>> users) implements Question {
+    record Survey(
+            Map<String, Standing> nodes,
+            boolean complete,
+            Map<String, Set<String>> users,
+            Map<String, Host.Tier> lowestTiers)
+            implements Question {
         public Survey {
             users = users == null ? Map.of() : users; // earlier versions send none
+            lowestTiers = lowestTiers == null ? Map.of() : lowestTiers;
+        }
+
+        public Survey(Map<String, Standing> nodes, boolean complete, Map<String, Set<String>> users) {
+            this(nodes, complete, users, Map.of());
         }
 
         public Survey(Map<String, Standing> nodes, boolean complete) {
@@ -45,6 +56,22 @@ public sealed interface Question {
         }
     }
 
-    /** A node's operator and availability for replicas. */
-    record Standing(String operator, Host.Use use) {}
+    /**
+     * A node's failure domain and availability for replicas.
+     *
+     * @param provenBytes limits the capacity of an unvouched node
+     */
+    record Standing(String operator, Host.Use use, Host.Tier tier, long provenBytes) {
+        public Standing {
+            tier = tier == null ? Host.Tier.VOUCHED : tier; // earlier versions send none
+        }
+
+        public Standing(String operator, Host.Use use) {
+            this(operator, use, Host.Tier.VOUCHED, 0);
+        }
+
+        public boolean isVouched() {
+            return tier == Host.Tier.VOUCHED;
+        }
+    }
 }

@@ -4,10 +4,12 @@ package net.statemesh.storage.catalog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
 
@@ -58,6 +60,18 @@ final class Roster {
                 .sorted()
                 .map(this::host)
                 .toList();
+    }
+
+    /** Returns empty while the zone has unvouched nodes and the controller has not said which they are. */
+    synchronized Optional<CopyPlacement> placement(List<VolumeState> volumes, Directory directory) {
+        return directory.hasUnvouchedNodes() && !isSurveyed()
+                ? Optional.empty()
+                : Optional.of(new CopyPlacement(hosts(volumes, List.of()), volumes, zone.lowestTiers()));
+    }
+
+    synchronized boolean isUnvouched(String node) {
+        Question.Standing standing = zone.nodes().get(node);
+        return standing != null && !standing.isVouched();
     }
 
     synchronized Map<String, NodeReport> reports() {
@@ -123,14 +137,18 @@ final class Roster {
         NodeReport report = lastReport(node).report;
         Question.Standing standing = zone.nodes()
                 .getOrDefault(node, new Question.Standing(node, isGone(node) ? Host.Use.LEAVING : Host.Use.OPEN));
+        long limitBytes = standing.isVouched() ? Long.MAX_VALUE : Math.max(0, standing.provenBytes());
+        long usedBytes = Math.clamp(
+                report.copies().values().stream().mapToLong(Long::longValue).sum(), 0, limitBytes);
         return new Host(
                 node,
                 standing.operator(),
                 standing.use(),
                 clockMillis.getAsLong() - lastReport(node).atMillis,
-                report.freeBytes(),
-                report.copies().values().stream().mapToLong(Long::longValue).sum(),
+                Math.clamp(report.freeBytes(), 0, limitBytes - usedBytes),
+                usedBytes,
                 report.syncMicros(),
-                report.failing());
+                report.failing(),
+                standing.tier());
     }
 }

@@ -24,8 +24,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.block.catalog.Command;
+import net.statemesh.block.catalog.Host;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.identity.Subject;
 import net.statemesh.machine.Parts;
@@ -104,7 +106,13 @@ public final class ControlMembership implements Membership, AutoCloseable {
         if (present != null) {
             Directory lost = Bulletin.of(present).directory();
             Directory empty = new Directory(
-                    List.of(), List.of(), false, lost.controllerAddress(), lost.generation(), lost.nodeAddresses());
+                    List.of(),
+                    List.of(),
+                    false,
+                    lost.controllerAddress(),
+                    lost.generation(),
+                    lost.nodeAddresses(),
+                    lost.hasUnvouchedNodes());
             client.resource(withDirectory(present, empty)).update();
         }
     }
@@ -139,6 +147,11 @@ public final class ControlMembership implements Membership, AutoCloseable {
     @Override
     public void surveying(Map<String, Question.Standing> standings) {
         wakeup.observe(standings);
+    }
+
+    @Override
+    public void allowing(Map<String, Host.Tier> lowestTiers) {
+        wakeup.allow(lowestTiers);
     }
 
     @Override
@@ -190,8 +203,10 @@ public final class ControlMembership implements Membership, AutoCloseable {
         Directory before = Bulletin.of(present).directory();
         View zone = survey.getAndSet(null);
         Directory planned = voters.hasLostCatalog(before) ? voters.found(clock.millis()) : voters.after(before, zone);
-        Directory next =
-                planned.withNodeAddresses(grantedAddresses(nodes.getStore().list()));
+        List<Node> enrolled = nodes.getStore().list();
+        Directory next = planned.withNodes(
+                grantedAddresses(enrolled),
+                enrolled.stream().anyMatch(node -> TrustTier.of(node) != TrustTier.VOUCHED));
         ConfigMap wanted = withWokenNodes(next.equals(before) ? present : withDirectory(present, next));
         if (!wanted.getData().equals(present.getData())) {
             client.resource(wanted).update();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ final class StorageWakeup {
     private Set<String> woken = Set.of();
     private Map<String, Standing> nodes = Map.of();
     private View zone = new View(0, List.of(), Map.of(), List.of(), List.of(), Map.of());
+    private Map<String, Host.Tier> lowestTiers = Map.of();
     private long surveyedAtMillis;
 
     StorageWakeup(InstantSource clock, Predicate<String> isDead) {
@@ -55,6 +57,10 @@ final class StorageWakeup {
 
     synchronized void observe(Map<String, Standing> standings) {
         nodes = standings;
+    }
+
+    synchronized void allow(Map<String, Host.Tier> tiers) {
+        lowestTiers = tiers;
     }
 
     /** Time passes only here, so that nodes do not time out while the catalog is down. */
@@ -101,10 +107,20 @@ final class StorageWakeup {
         return volumes.stream().mapToLong(volume -> volume.copies().wanted()).sum();
     }
 
-    /** Takes the nodes of all operators in turn, and prefers those that run or are starting. */
+    /** Chooses separately for each tier that the volumes allow. Every volume needs a vouched node. */
     private List<String> choose(long count, List<VolumeState> volumes) {
+        Set<Host.Tier> tiers = EnumSet.of(Host.Tier.VOUCHED);
+        volumes.forEach(volume -> tiers.add(lowestTiers.getOrDefault(volume.id(), Host.Tier.VOUCHED)));
+        return tiers.stream()
+                .flatMap(tier -> choose(count, volumes, tier).stream())
+                .toList();
+    }
+
+    /** Takes the nodes of all operators in turn, and prefers those that run or are starting. */
+    private List<String> choose(long count, List<VolumeState> volumes, Host.Tier lowest) {
         Comparator<String> availableFirst = Comparator.comparing(node -> !isAvailable(node));
         List<Map.Entry<String, Standing>> ranked = new ArrayList<>(nodes.entrySet());
+        ranked.removeIf(each -> !each.getValue().tier().isAtLeast(lowest));
         ranked.sort(Map.Entry.comparingByKey(availableFirst
                 .thenComparing(node -> !hasStarted(node))
                 .thenComparing(node -> !woken.contains(node))
@@ -114,7 +130,7 @@ final class StorageWakeup {
         ranked.forEach(
                 each -> turn.put(each.getKey(), ofOperator.merge(each.getValue().operator(), 1, Integer::sum)));
         List<String> available =
-                nodes.keySet().stream().filter(this::isAvailable).toList();
+                ranked.stream().map(Map.Entry::getKey).filter(this::isAvailable).toList();
         long running = available.stream().filter(zone.reports()::containsKey).count();
         long wanted = count < available.size() && lacksNodes(volumes) ? Math.max(count, 2 * running) : count;
         return ranked.stream()
@@ -126,12 +142,12 @@ final class StorageWakeup {
 
     /** Returns whether the running nodes cannot take the missing replicas of a volume, or else one for a rebuild. */
     private boolean lacksNodes(List<VolumeState> volumes) {
-        CopyPlacement placement = new CopyPlacement(zone.hosts(), zone.volumes());
+        CopyPlacement placement = new CopyPlacement(zone.hosts(), zone.volumes(), lowestTiers);
         return volumes.stream().anyMatch(volume -> {
             int placed = volume.copies().placed().size();
             int accepting =
                     zone.hosts().size() - placed - placement.refusals(volume).size();
-            return accepting < Math.max(1, volume.copies().wanted() - placed);
+            return accepting < Math.max(1, volume.copies().wanted() - placed) || !placement.hasVouchedCandidate(volume);
         });
     }
 
@@ -139,6 +155,7 @@ final class StorageWakeup {
         Standing standing = nodes.get(node);
         return standing != null
                 && standing.use() == Host.Use.OPEN
+                && (standing.isVouched() || standing.provenBytes() > 0)
                 && !isDead.test(node)
                 && !hasTimedOut(silentSinceMillis.getOrDefault(node, surveyedAtMillis));
     }

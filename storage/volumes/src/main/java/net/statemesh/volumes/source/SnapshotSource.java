@@ -46,7 +46,11 @@ public final class SnapshotSource implements Source {
             throws IOException, InterruptedException {
         this.snapshot = snapshot;
         this.key = key;
-        holders = volume.copies().inStep().entrySet().stream()
+        // A node can pass off a written block as a hole, so unvouched nodes are read only if no other is in sync.
+        VolumeState.Copies copies = volume.copies();
+        boolean hasVouched = copies.inStep().keySet().stream().anyMatch(copies::isVouched);
+        holders = copies.inStep().entrySet().stream()
+                .filter(copy -> !hasVouched || copies.isVouched(copy.getKey()))
                 .map(copy -> new Holder(
                         new Caller(transport, catalog.endpoint(copy.getKey()), volume.id(), TIMEOUT), copy.getValue()))
                 .toList();

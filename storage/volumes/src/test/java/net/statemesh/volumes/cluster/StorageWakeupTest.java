@@ -94,6 +94,19 @@ class StorageWakeupTest {
     }
 
     @Test
+    void unvouchedNodesWakeOnlyForVolumesThatAllowThem() {
+        zoneOf(20);
+        IntStream.range(0, 17)
+                .forEach(i -> nodes.put(name(i), new Standing(name(i), Host.Use.OPEN, Host.Tier.MEASURED, 100 * GIB)));
+        create(volume("a", 1));
+        settle();
+        assertThat(woken).containsExactlyInAnyOrder(name(17), name(18), name(19));
+        wakeup.allow(Map.of("a", Host.Tier.MEASURED));
+        settle();
+        assertThat(woken).hasSize(6);
+    }
+
+    @Test
     void moreNodesWakeUntilALargeVolumeFits() {
         zoneOf(100);
         List<String> large = List.of(name(9), name(10), name(11), name(12));

@@ -3,6 +3,7 @@ package net.statemesh.block.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -50,10 +51,12 @@ public final class VolumeWorld {
 
     private final Catalog catalog = new Catalog(List.of());
     private final Flaw flaw;
+    private final int vouchedMachines;
     private boolean isStormy = true;
 
     private VolumeWorld(long seed, Flaw flaw) {
         this.flaw = flaw;
+        vouchedMachines = seed % 3 == 0 ? 2 : Integer.MAX_VALUE;
         Randomness randomness = new Randomness(seed);
         random = randomness.of("world");
         network = new Network(
@@ -121,6 +124,8 @@ public final class VolumeWorld {
             VolumeState.Copies copies = volume().copies();
             return copies.inStep().size() == copies.wanted()
                     && copies.placed().size() == copies.wanted()
+                    && copies.inStep().keySet().stream()
+                            .anyMatch(node -> machines.indexOf(machine(node)) < vouchedMachines)
                     && heads().size() == 1
                     && heads().getFirst().isIdle()
                     && heads().getFirst().status().serving()
@@ -150,9 +155,12 @@ public final class VolumeWorld {
                             1L << 30,
                             0,
                             0,
-                            Set.of()))
+                            Set.of(),
+                            machines.indexOf(each) < vouchedMachines ? Host.Tier.VOUCHED : Host.Tier.MEASURED))
                     .toList();
-            new CopyPlacement(hosts, catalog.volumes()).plan(volume()).ifPresent(this::apply);
+            new CopyPlacement(hosts, catalog.volumes(), Map.of(VOLUME, Host.Tier.MEASURED))
+                    .plan(volume())
+                    .ifPresent(this::apply);
             if (heads().isEmpty()) {
                 anyMachine().process().attach(false);
             }

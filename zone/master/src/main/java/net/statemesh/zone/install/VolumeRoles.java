@@ -38,6 +38,7 @@ final class VolumeRoles {
                         name,
                         rule(ApiGroup.GROUP, "volumes", "list", "watch", "create", "update", "delete"),
                         rule(ApiGroup.GROUP, "volumes/status", "update"),
+                        rule(ApiGroup.GROUP, "projects", "list", "watch"),
                         rule(ApiGroup.GROUP, "filesystems", "list", "watch", "create", "update"),
                         rule("", "persistentvolumeclaims", "list", "watch", "update"),
                         rule("", "resourcequotas", "list", "watch", "create"),
