@@ -11,6 +11,7 @@ public final class NodeAgent {
     public static final String VERSION = "v1.32.0-statemesh";
 
     private static final String OWN = "-statemesh";
+    private static final int MAX_PORT = 65_535;
 
     /** The IP address and TCP port of a kubelet's API. */
     public record Address(String host, int port) {
@@ -40,7 +41,10 @@ public final class NodeAgent {
                 || status.getDaemonEndpoints().getKubeletEndpoint() == null) {
             return Optional.empty();
         }
-        int port = status.getDaemonEndpoints().getKubeletEndpoint().getPort();
+        Integer port = status.getDaemonEndpoints().getKubeletEndpoint().getPort();
+        if (port == null || port < 0 || port > MAX_PORT) {
+            return Optional.empty(); // The API server accepts any number from a node.
+        }
         return status.getAddresses().stream()
                 .filter(address -> "InternalIP".equals(address.getType()))
                 .map(address -> new Address(address.getAddress(), port))

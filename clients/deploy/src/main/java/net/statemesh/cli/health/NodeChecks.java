@@ -15,6 +15,7 @@ import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeUse;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
 
 /** Judges nodes by their conditions. Pure. */
 public final class NodeChecks {
@@ -26,7 +27,9 @@ public final class NodeChecks {
 
     private NodeChecks() {}
 
-    static List<Check> ofZone(List<JsonNode> nodes) {
+    /** Anybody can add an unvouched node and let it fail, so those raise no alert in the zone. */
+    static List<Check> ofZone(List<JsonNode> all) {
+        List<JsonNode> nodes = vouched(all);
         List<Check> checks = new ArrayList<>();
         for (JsonNode node : nodes) {
             Stream.of(life(node), services(node))
@@ -36,12 +39,23 @@ public final class NodeChecks {
                             checks.add(check.toleratedIf(!NodeUse.of(node).isOpen())));
         }
         if (checks.isEmpty() && !nodes.isEmpty()) {
-            checks.add(Check.passing("node", "", "All nodes are ready."));
+            checks.add(Check.passing(
+                    "node", "", nodes.size() == all.size() ? "All nodes are ready." : "All vouched nodes are ready."));
         }
-        checks.add(election(nodes));
+        checks.add(election(nodes.isEmpty() ? all : nodes));
         nodes.stream().map(NodeChecks::seat).filter(Check::fails).forEach(check -> checks.add(check.toleratedIf(true)));
         runtime(nodes).ifPresent(checks::add);
         return checks;
+    }
+
+    private static List<JsonNode> vouched(List<JsonNode> nodes) {
+        String word = TrustTier.VOUCHED.word();
+        return nodes.stream()
+                .filter(node -> node.at("/metadata/labels")
+                        .path(TrustTier.LABEL)
+                        .asText(word)
+                        .equals(word))
+                .toList();
     }
 
     /** Returns what the zone says about a node, for its operator. */
@@ -118,7 +132,7 @@ public final class NodeChecks {
                     "The control machines run different releases of StateMesh.",
                     "Install the same package on each, and run 'statemesh zone upgrade'.");
         }
-        String names = names(nodes, node -> {
+        String names = names(vouched(nodes), node -> {
             int skew = minor(server)
                     - minor(node.at("/status/nodeInfo/kubeletVersion").asText());
             return NodeLife.of(node).reports() && (skew < 0 || skew > MAX_KUBELET_SKEW);

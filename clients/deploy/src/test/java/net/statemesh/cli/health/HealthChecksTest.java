@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.cli.health.Check.Verdict;
 import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,19 @@ class HealthChecksTest {
         assertThat(troubles(NodeChecks.ofZone(List.of(node, node("b"))))).containsExactly("FAILING node a");
         node.putObject("spec").put("unschedulable", true);
         assertThat(troubles(NodeChecks.ofZone(List.of(node, node("b"))))).containsExactly("WARNING node a");
+    }
+
+    @Test
+    void unvouchedNodesRaiseNoAlertButTheirOperatorsSeeTheFailure() {
+        List<ObjectNode> bad = List.of(
+                node("x", "Elected=False=" + Reason.NODE_JAILED),
+                node("y", "Elected=False=" + Reason.NODE_JAILED),
+                node("z", "Alive=False="));
+        bad.forEach(node -> node.withObject("/metadata/labels").put(TrustTier.LABEL, "measured"));
+        assertThat(troubles(NodeChecks.ofZone(List.of(node("a"), bad.get(0), bad.get(1)))))
+                .isEmpty();
+        assertThat(troubles(NodeChecks.ofZone(List.of(node("a"), bad.get(2))))).isEmpty();
+        assertThat(troubles(NodeChecks.ofOwn(bad.get(2)))).containsExactly("FAILING node z");
     }
 
     @Test

@@ -2,6 +2,7 @@
 package net.statemesh.health.master;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,16 @@ import net.statemesh.health.protocol.Sighting;
  * <p>Witnesses that reach the agent, or only the machine, lead to {@code LINK_CUT} or {@code AGENT_AWAY} after a grace
  * period. Only direct heartbeats make a node {@code ALIVE}.
  *
+ * <p>An unvouched node speaks only for itself. It is no witness, and does not count when verdicts are withheld.
+ *
  * <p>The detector has no clock or threads; {@link ZoneHealth} drives it from one thread.
  */
 final class Detector {
     /** Limits the start of further probe rounds in one tick. */
     private static final int MAX_ROUNDS = 1_024;
+
+    /** A witness runs a limited number of probes, and those of unvouched nodes must not displace the others. */
+    private static final int MAX_UNVOUCHED_ROUNDS_PER_TICK = 4;
 
     private final Map<Integer, TrackedNode> subjects = new LinkedHashMap<>();
     private final IntFunction<List<Integer>> neighbours;
@@ -50,6 +56,13 @@ final class Detector {
 
     void track(int node, Standing known, long nowMillis) {
         subjects.putIfAbsent(node, new TrackedNode(node, known, nowMillis));
+    }
+
+    void setVouched(int node, boolean isVouched) {
+        TrackedNode subject = subjects.get(node);
+        if (subject != null) {
+            subject.isVouched = isVouched;
+        }
     }
 
     void forget(int node) {
@@ -81,7 +94,7 @@ final class Detector {
         }
         for (Sighting sighting : heartbeat.sightings()) {
             TrackedNode seen = subjects.get(sighting.node());
-            if (seen != null && seen.counts()) {
+            if (subject.isVouched && seen != null && seen.counts()) {
                 seen.agentReached(nowMillis - sighting.ageMillis());
             }
         }
@@ -116,6 +129,7 @@ final class Detector {
 
     void tick(long nowMillis) {
         List<TrackedNode> suspects = new ArrayList<>();
+        List<TrackedNode> queued = new ArrayList<>();
         int rounds = 0;
         for (TrackedNode subject : subjects.values()) {
             if (!subject.counts()) {
@@ -124,10 +138,17 @@ final class Detector {
             settle(subject, nowMillis);
             if (!subject.needsProbing(nowMillis)) {
                 subject.round = null;
+            } else if (!subject.isVouched) {
+                (subject.round == null || subject.round.over(nowMillis) ? queued : suspects).add(subject);
             } else if (subject.round != null || rounds < MAX_ROUNDS) {
                 rounds++;
                 suspects.add(subject);
             }
+        }
+        queued.sort(Comparator.comparingLong(subject -> subject.lastRound));
+        for (TrackedNode subject : queued.subList(0, Math.min(queued.size(), MAX_UNVOUCHED_ROUNDS_PER_TICK))) {
+            subject.round = null; // Its reports may be outdated by now.
+            suspects.add(subject);
         }
         if (suspects.isEmpty()) {
             withhold(false, 0, 0);
@@ -147,8 +168,10 @@ final class Detector {
         int members = 0;
         int heard = 0;
         for (TrackedNode subject : subjects.values()) {
-            members += subject.counts() ? 1 : 0;
-            heard += subject.counts() && subject.fresh(nowMillis) ? 1 : 0;
+            if (subject.isVouched && subject.counts()) {
+                members++;
+                heard += subject.fresh(nowMillis) ? 1 : 0;
+            }
         }
         withhold(2 * heard < members, heard, members);
         IntPredicate canTestify = node -> canTestify(node, nowMillis);
@@ -178,6 +201,7 @@ final class Detector {
     private void begin(TrackedNode suspect, long nowMillis) {
         ProbeRound round = new ProbeRound(++lastRound, nowMillis);
         suspect.round = round;
+        suspect.lastRound = lastRound;
         ask(suspect, round, nowMillis);
     }
 

@@ -55,8 +55,10 @@ final class Ring {
         return watchers;
     }
 
-    private List<Integer> watchers(int node) {
-        int wanted = Math.min(rings.size(), rings.getFirst().size() - 1);
+    /** The node itself need not be in the ring. */
+    List<Integer> watchers(int node) {
+        int others = rings.getFirst().size() - (rings.getFirst().contains(place(0, node)) ? 1 : 0);
+        int wanted = Math.min(rings.size(), others);
         List<Integer> chosen = new ArrayList<>(wanted);
         for (int i = 0; chosen.size() < wanted; i = (i + 1) % rings.size()) {
             chosen.add(next(rings.get(i), place(i, node), chosen));

@@ -14,6 +14,10 @@ final class TrackedNode {
     final int node;
     final RoundTrips roundTrips = new RoundTrips();
     Standing standing;
+    boolean isVouched = true;
+
+    /** The number of its latest probe round. */
+    long lastRound;
 
     @Nullable
     ProbeRound round;
@@ -95,7 +99,7 @@ final class TrackedNode {
     }
 
     boolean canTestify(long nowMillis) {
-        return heard && standing == Standing.ALIVE && nowMillis - directMillis() <= Timing.SILENCE_MILLIS;
+        return isVouched && heard && standing == Standing.ALIVE && nowMillis - directMillis() <= Timing.SILENCE_MILLIS;
     }
 
     boolean suspicious(long nowMillis) {

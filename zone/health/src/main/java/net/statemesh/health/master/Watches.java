@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps every live node watched by publishing assignments as nodes join and leave. Changes accumulate until
- * {@link #publish}, which runs once per tick. Not thread-safe.
+ * {@link #publish}, which runs once per tick. Only vouched nodes are watchers. Not thread-safe.
  */
 final class Watches {
     private final Ring ring = new Ring();
     private final Map<Integer, Watch> watches = new LinkedHashMap<>();
+    private final Set<Integer> unvouched = new LinkedHashSet<>();
     private final Outbox outbox;
     private long version;
     private boolean changed;
@@ -39,6 +40,16 @@ final class Watches {
     void remove(int node) {
         leave(node);
         watches.remove(node);
+        unvouched.remove(node);
+    }
+
+    void setVouched(int node, boolean isVouched) {
+        boolean isNews = isVouched ? unvouched.remove(node) : unvouched.add(node);
+        Watch watch = watches.get(node);
+        if (isNews && watch != null && watch.inRing()) {
+            leave(node);
+            enter(node);
+        }
     }
 
     @Nullable
@@ -50,7 +61,9 @@ final class Watches {
         Watch watch = watches.get(node);
         if (watch != null && !watch.inRing()) {
             watch.setInRing(true);
-            ring.add(node);
+            if (!unvouched.contains(node)) {
+                ring.add(node);
+            }
             ringChanged = true;
         }
     }
@@ -102,9 +115,11 @@ final class Watches {
         }
         long next = version + 1;
         if (ringChanged) {
-            ring.watchers().forEach((node, watchers) -> {
+            Map<Integer, List<Integer>> wanted = ring.watchers();
+            unvouched.forEach(node -> wanted.put(node, ring.watchers(node)));
+            wanted.forEach((node, watchers) -> {
                 Watch watch = watches.get(node);
-                if (watch != null) {
+                if (watch != null && watch.inRing()) {
                     watch.regroup(watchers, next);
                 }
             });

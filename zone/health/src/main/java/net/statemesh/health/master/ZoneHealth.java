@@ -55,6 +55,12 @@ public final class ZoneHealth {
         }
     }
 
+    /** Sets whether a tracked node may watch others and testify about them. Initially it may. */
+    public void setVouched(int node, boolean isVouched) {
+        detector.setVouched(node, isVouched);
+        watches.setVouched(node, isVouched);
+    }
+
     /** Removes a node that has left the zone, without fencing it. */
     public void forget(int node) {
         detector.forget(node);

@@ -88,7 +88,9 @@ public final class Member {
             case Message.Ping(long round) -> send(new Message.PingAnswer(round), from);
             case Message.PingAnswer(long round) -> probes.answered(round, from, Envelope.MASTER);
             case Message.Hello(long known) -> {
-                if (known > correspondence.incarnation()) {
+                // A node that is merely watched may be unvouched, and could use up the incarnations.
+                if (known > correspondence.incarnation()
+                        && (master || assignment.watchers().contains(from))) {
                     correspondence.raise(known + 1);
                     outputs.add(new MemberOutput.Incarnation(known + 1));
                 }

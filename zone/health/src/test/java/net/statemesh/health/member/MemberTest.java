@@ -204,6 +204,15 @@ class MemberTest {
                                 .isEqualTo(501));
     }
 
+    @Test
+    void onlyTheMasterAndWatchersCanRaiseTheIncarnation() {
+        assign(1);
+        receive(7, new Message.Hello(500));
+        assertThat(outputs).noneMatch(MemberOutput.Incarnation.class::isInstance);
+        receive(1, new Message.Hello(500));
+        assertThat(outputs).contains(new MemberOutput.Incarnation(501));
+    }
+
     private void assign(long version) {
         outputs.addAll(
                 member.assign(new Assignment(version, WATCHERS, List.of(new Assignment.Watched(7, 0))), nowMillis));

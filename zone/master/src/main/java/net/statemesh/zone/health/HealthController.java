@@ -112,7 +112,15 @@ public final class HealthController implements AutoCloseable {
 
     /** Returns whether the protocol has a verdict on this node, which then usually takes precedence over its Lease. */
     public boolean covers(String node) {
-        return loop.isRunning() && covered.contains(node);
+        return loop.isRunning() && covered.contains(node) && !hasOnlyUnvouchedPeers(node);
+    }
+
+    /** No witness can report the death of such a node. */
+    private boolean hasOnlyUnvouchedPeers(String node) {
+        HealthDocument document = documents.of(node);
+        return document != null
+                && document.watchers().isEmpty()
+                && !entries.values().stream().allMatch(NodeEntry::isVouched);
     }
 
     /**

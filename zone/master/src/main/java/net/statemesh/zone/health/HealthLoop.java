@@ -62,7 +62,7 @@ final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
         }
     }
 
-    /** Calls {@link ZoneHealth#track}, or only updates the address of a node that is already tracked. */
+    /** Calls {@link ZoneHealth#track}, or only updates the address and tier of a node that is already tracked. */
     void track(NodeEntry node, Standing known, Assignment published, List<Group> groups) {
         Correspondent correspondent = new Correspondent(
                 new InetSocketAddress(node.address(), node.port()),
@@ -71,6 +71,7 @@ final class HealthLoop implements AutoCloseable, DatagramLoop.Protocol {
             if (nodes.put(node.number(), correspondent) == null) {
                 health.track(node.number(), known, published, groups, nowMillis());
             }
+            health.setVouched(node.number(), node.isVouched());
         });
     }
 
