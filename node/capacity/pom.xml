@@ -51,6 +51,11 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>identity</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>kube-embedded</artifactId>
       <scope>test</scope>
     </dependency>

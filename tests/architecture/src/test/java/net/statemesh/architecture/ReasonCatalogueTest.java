@@ -27,7 +27,7 @@ class ReasonCatalogueTest {
     private static final Pattern ROW = Pattern.compile("^\\| `(\\w+)` \\|", Pattern.MULTILINE);
     /** The modules that can give a reason. The deploy library is left out, because it only reads them. */
     private static final List<String> MODULES = List.of(
-            "api zone node network ingress billing cli host services control components node-join lifecycle launcher"
+            "api zone node network ingress billing capacity cli host services control components node-join lifecycle launcher"
                     .split(" "));
 
     @Test

@@ -85,6 +85,12 @@ public final class Reason {
     public static final String NODE_SILENT = "NodeSilent";
     public static final String NODE_REPORTS = "NodeReports";
     public static final String NODE_LOST = "NodeLost";
+    /** The node proved enough of the capacity that a challenge asked for. */
+    public static final String CHALLENGE_PASSED = "ChallengePassed";
+    /** The node proved too little, or did not respond to a challenge. */
+    public static final String CHALLENGE_FAILED = "ChallengeFailed";
+    /** The node was promoted, began or ceased to fail, or lost its proven capacity. */
+    public static final String STANDING_CHANGED = "StandingChanged";
     /** The node's heartbeats are arriving. */
     public static final String NODE_HEARD = "NodeHeard";
     /** Other nodes have probed the node at the master's request, and none can reach it. */

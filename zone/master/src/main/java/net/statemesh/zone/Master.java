@@ -17,6 +17,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.cache.SettingsView;
+import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.history.HistoryController;
 import net.statemesh.zone.leader.LeaderElection;
 import net.statemesh.zone.leader.Leadership;
@@ -92,6 +93,11 @@ public final class Master implements AutoCloseable {
     public Optional<List<Pod>> cachedPods() {
         return Optional.ofNullable(view)
                 .map(seen -> seen.cache().pods().getStore().list());
+    }
+
+    /** Returns the synced cache, or empty unless this master leads. The caller must not change or close it. */
+    public Optional<ZoneCache> cacheWhileLeading() {
+        return Optional.ofNullable(view).filter(_ -> leads()).map(MasterView::cache);
     }
 
     public boolean leads() {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.node.PodResponses;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.PriceListReader;
 import net.statemesh.api.project.Project;
@@ -64,6 +65,14 @@ public final class ZoneObserver implements Daemon.Turn, AutoCloseable {
             current.sample(now, list.get());
         }
         return SAMPLE_INTERVAL;
+    }
+
+    /** Returns how the node's pods respond to probes. Pods are probed only in a metered zone. Thread-safe. */
+    public PodResponses responses(String node) {
+        Term current = term;
+        return current == null
+                ? PodResponses.NONE
+                : current.probes.responses(node, clock.instant().getEpochSecond());
     }
 
     private Term resume(long now) throws IOException {

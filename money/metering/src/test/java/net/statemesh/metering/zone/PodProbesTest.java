@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.node.PodResponses;
 import net.statemesh.api.price.Prices;
 import net.statemesh.api.price.Reservation;
 import org.junit.jupiter.api.Test;
@@ -46,9 +47,25 @@ class PodProbesTest {
         assertThat(isCharged(101, "10.0.1.7", false)).isTrue();
     }
 
+    @Test
+    void onlyRecentMissesOfWitnessesCountAgainstTheNode() {
+        isCharged(100, "10.0.1.7", true);
+        assertThat(probes.responses("node-1", 101)).isEqualTo(new PodResponses(0, 1, 0));
+        assertThat(probes.responses("node-1", 120)).isEqualTo(PodResponses.NONE);
+
+        isCharged(121, "10.0.1.7", false);
+        assertThat(probes.responses("node-1", 121)).isEqualTo(PodResponses.NONE);
+
+        responding.add("10.0.1.7");
+        isCharged(130, "10.0.1.7", true);
+        assertThat(probes.responses("node-1", 130))
+                .extracting(PodResponses::responding, PodResponses::silent)
+                .containsExactly(1, 0);
+    }
+
     private boolean isCharged(long now, String address, boolean isProbed) {
         Billable pod = new Billable("uid", "shop", "web", "web-0", "node-1", Reservation.NONE, 0, Long.MAX_VALUE);
-        return probes.check(now, List.of(new ReportedPod(pod, address, isProbed)), NODES)
+        return probes.check(now, List.of(new ReportedPod(pod, address, isProbed, isProbed)), NODES)
                 .anyMatch(each -> each.deadline() > now);
     }
 }

@@ -33,12 +33,15 @@ public final class TrafficLimits {
 
     private final Path stateDirectory;
     private final Ipv4Range pods;
+    private final Ipv4Range control;
     private @Nullable MonthlyTraffic traffic;
     private @Nullable MonthlyTraffic saved;
     private @Nullable String installed;
     private @Nullable OperatorSettings known;
 
-    public TrafficLimits(Path stateDirectory, Ipv4Range pods) {
+    /** @param control the machines whose probes of TCP port 0 always pass, so that a flooding pod cannot appear stopped */
+    public TrafficLimits(Path stateDirectory, Ipv4Range pods, Ipv4Range control) {
+        this.control = control;
         this.stateDirectory = stateDirectory;
         this.pods = pods;
         try {
@@ -105,15 +108,19 @@ public final class TrafficLimits {
                     chain received { %4$s; }
                     chain forwarded {
                         type filter hook forward priority filter - 5;
+                        %5$s
                         ip saddr %2$s ip daddr != %2$s goto sent
                         ip daddr %2$s ip saddr != %2$s goto received
                     }
                 }
                 """.formatted(
-                        TABLE,
-                        pods,
-                        isCutOff ? "counter drop" : police("senders", "saddr", rate),
-                        isCutOff ? "counter drop" : police("receivers", "daddr", rate));
+                TABLE,
+                pods,
+                isCutOff ? "counter drop" : police("senders", "saddr", rate),
+                isCutOff ? "counter drop" : police("receivers", "daddr", rate),
+                isCutOff
+                        ? ""
+                        : "ip saddr %1$s tcp dport 0 accept; ip daddr %1$s tcp sport 0 accept".formatted(control));
     }
 
     /** A pod that ignores packet loss would otherwise leave nothing to its neighbours. */

@@ -209,8 +209,10 @@ public final class NetworkService implements AutoCloseable {
 
     /** Follows the operator's limits on traffic. */
     public void limitTraffic(Path operatorSettings) {
-        TrafficLimits limits =
-                new TrafficLimits(config.stateDirectory(), config.addresses().pods());
+        TrafficLimits limits = new TrafficLimits(
+                config.stateDirectory(),
+                config.addresses().pods(),
+                config.addresses().zone().control());
         parts.keep(TableWatch.maintain(TrafficLimits.TABLE, "traffic-limits", () -> {
             limits.follow(operatorSettings, Instant.now());
             return HOST_CHECK_INTERVAL;

@@ -167,7 +167,7 @@ class NoisyPodTest extends NodeFixture {
     void damagedOrLostSettingsLiftNoLimitAfterAReboot(@TempDir Path state) throws IOException {
         Path file = Files.writeString(state.resolve(OperatorSettings.FILE), "{");
         Path backup = Files.writeString(SettingsFile.backupOf(file), "{\"operator\": {\"bandwidth\": \"8M\"}}");
-        TrafficLimits running = new TrafficLimits(state, ServiceProcess.NODE.pods());
+        TrafficLimits running = limits(state);
         assertThat(hasRules(running, file)).isTrue();
 
         Files.createFile(state.resolve(SettingsFile.KUBELET_CONFIG));
@@ -176,7 +176,7 @@ class NoisyPodTest extends NodeFixture {
         assertThat(hasRules(running, file)).isTrue();
         assertThat(neighbour.connects(Machines.INTERNET, Machines.PORT)).isTrue();
 
-        TrafficLimits restarted = new TrafficLimits(state, ServiceProcess.NODE.pods());
+        TrafficLimits restarted = limits(state);
         assertThatThrownBy(() -> hasRules(restarted, file)).hasStackTraceContaining("pods are cut off");
         assertThat(neighbour.connects(Machines.INTERNET, Machines.PORT)).isFalse();
 
@@ -220,10 +220,15 @@ class NoisyPodTest extends NodeFixture {
         }
     }
 
+    private static TrafficLimits limits(Path state) {
+        return new TrafficLimits(
+                state, ServiceProcess.NODE.pods(), ServiceProcess.NODE.zone().control());
+    }
+
     /** Each call uses a new instance, as a restart of the service does. */
     private void enforce(Path state, Map<String, String> settings, Instant now) {
         machines.node.in(() -> {
-            new TrafficLimits(state, ServiceProcess.NODE.pods()).enforce(new OperatorSettings(settings), now);
+            limits(state).enforce(new OperatorSettings(settings), now);
             return true;
         });
     }

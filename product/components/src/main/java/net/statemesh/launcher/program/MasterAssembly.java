@@ -76,7 +76,7 @@ final class MasterAssembly {
                     start(parts, client, new MasterConfig(USER, EMBEDDED_CANDIDATE, reached).asOnlyScheduler(), images);
             parts.keep(VolumesProgram.alarm(url, folder));
             parts.keep(ZoneConsole.start(site, RegistryTokens.PORT));
-            parts.keep(Meters.inMaster(client, master));
+            Meters.inMaster(parts, client, master);
             Prometheus prometheus = new Prometheus(folder);
             if (prometheus.isEnabled()) {
                 parts.keep(new ApplicationMetrics(client, master::leads, site.routerStatusPort())
@@ -109,7 +109,7 @@ final class MasterAssembly {
                     .ifPresent(authority -> ChainAdmissions.start(authority, master::leads, client, parts));
             EnrollmentPublisher.start(machine, master::leads, client, parts);
             ResourceMetrics usage = ControlMetrics.start(parts, machine, identity.name(), client, master);
-            parts.keep(Meters.inMaster(client, master));
+            ControlAssessor.start(parts, machine, master, images, Meters.inMaster(parts, client, master));
             parts.keep(ZoneConsole.start(machine, RegistryTokens.PORT));
             parts.keep(new ApplicationMetrics(client, master::leads, IngressProgram.CONTROL_STATUS_PORT)
                     .serve(new Prometheus(folder), machine.meshAddress(), () -> ControlMetrics.allPods(usage)));

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.capacity.assess.AssessorManifests;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.daemon.Metrics;
@@ -83,7 +84,11 @@ public final class MasterProgram implements Program {
 
     @Override
     public List<String> loggers() {
-        return List.of("net.statemesh.zone.", "net.statemesh.console.", "net.statemesh.launcher.registry.");
+        return List.of(
+                "net.statemesh.zone.",
+                "net.statemesh.capacity.",
+                "net.statemesh.console.",
+                "net.statemesh.launcher.registry.");
     }
 
     @Override
@@ -152,6 +157,7 @@ public final class MasterProgram implements Program {
                 RegistryTokens.REVIEWER,
                 ZoneConsole.IDENTITY,
                 ControlMetrics.IDENTITY,
+                ControlAssessor.IDENTITY,
                 RegistryProgram.identity(machine));
         return ProcessDefinition.ofRole(
                         name,
@@ -173,7 +179,8 @@ public final class MasterProgram implements Program {
                         Port.tcp(statusPort),
                         Port.tcp(ZoneConsole.CONTROL_PORT),
                         Port.tcp(ControlMetrics.PORT))
-                .manifests(() -> Stream.concat(manifests().stream(), ControlMetrics.manifests(machine).stream())
+                .manifests(() -> Stream.of(manifests(), ControlMetrics.manifests(machine), AssessorManifests.all())
+                        .flatMap(List::stream)
                         .toList())
                 .readyUnless(() -> HealthProbe.problem(machine.folder(), "http://127.0.0.1:" + statusPort + "/readyz"));
     }

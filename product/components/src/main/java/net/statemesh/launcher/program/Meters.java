@@ -49,13 +49,10 @@ final class Meters {
                 InstantSource.system());
     }
 
-    static Parts inMaster(KubernetesClient client, Master master) {
-        Parts parts = new Parts();
-        parts.keep(Daemon.start(
-                "zone-observer",
-                API_FAILURES,
-                parts.keep(new ZoneObserver(client, master::leads, InstantSource.system()))));
-        return parts;
+    static ZoneObserver inMaster(Parts parts, KubernetesClient client, Master master) {
+        ZoneObserver observer = parts.keep(new ZoneObserver(client, master::leads, InstantSource.system()));
+        parts.keep(Daemon.start("zone-observer", API_FAILURES, observer));
+        return observer;
     }
 
     static Daemon inRouter(Router router) {
