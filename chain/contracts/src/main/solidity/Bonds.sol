@@ -23,6 +23,7 @@ contract Bonds {
     }
 
     mapping(string zone => mapping(address nodeKey => Bond)) private _bonds;
+    mapping(string zone => mapping(address nodeKey => uint256 amount)) private _withdrawn;
     /// @notice Counts a key's locks, so that an earlier payer cannot use its signature again.
     mapping(address nodeKey => uint64) public nonceOf;
 
@@ -32,6 +33,8 @@ contract Bonds {
 
     error NotSignedByNode(address nodeKey);
     error NoBond(address nodeKey);
+    /// @notice The zone checked the amount when the node applied, so an admitted key cannot replace its bond with a smaller one.
+    error StillAdmitted(uint256 least);
     error BondOfAnotherPayer(address payer);
     /// @param returnableAt zero if the payer has not given notice
     error BondHeld(uint256 returnableAt);
@@ -44,7 +47,9 @@ contract Bonds {
         if (ECDSA.recover(binding, signature) != nodeKey) revert NotSignedByNode(nodeKey);
         Bond storage bond = _bonds[zone][nodeKey];
         if (bond.payer != address(0) && bond.payer != msg.sender) revert BondOfAnotherPayer(bond.payer);
-        (, uint256 revocations) = REGISTRY.membershipOf(zone, nodeKey);
+        (bool isAdmitted, uint256 revocations) = REGISTRY.membershipOf(zone, nodeKey);
+        if (isAdmitted && bond.amount + msg.value < _withdrawn[zone][nodeKey]) revert StillAdmitted(_withdrawn[zone][nodeKey]);
+        delete _withdrawn[zone][nodeKey];
         _bonds[zone][nodeKey] = Bond(msg.sender, 0, revocations, bond.amount + msg.value);
         emit BondLocked(nodeKey, msg.sender, zone, bond.amount);
     }
@@ -62,6 +67,7 @@ contract Bonds {
         (, uint256 amount, uint256 returnableAt) = bondOf(zone, nodeKey);
         if (returnableAt == 0 || returnableAt > block.timestamp) revert BondHeld(returnableAt);
         delete _bonds[zone][nodeKey];
+        _withdrawn[zone][nodeKey] = amount;
         emit BondReturned(nodeKey, msg.sender, zone, amount);
         Address.sendValue(payable(msg.sender), amount);
     }

@@ -50,6 +50,10 @@ final class Network {
         world.putAccount(contract.address(), new Account(1, balance(contract.address()), hash));
     }
 
+    void upgradeToVersion3() {
+        ContractsV3.contracts(true).forEach(this::install);
+    }
+
     /** Installs version 2 as a node does. */
     void upgrade(boolean hasTowers, Address founder, List<Address> foundingOperators) {
         List<SystemContract> contracts = ContractsV2.contracts(hasTowers);

@@ -27,7 +27,10 @@ class SystemContractsTest {
         "1, Faucet, f96787683a048c9e278e6d8e62564c4dd23edd16440161ad273b844f8401f9c4",
         "2, Staking, cd384dcc8e821151415af852e3f8d6fbf9754993694c43c085c4f0834fe7004d",
         "2, TimeTowers, f40fb640198bdf12d13f514ad0ade4daeb783a23c0ab05da7a26c0b7d450c841",
-        "2, Registry, 6fe28cee1e6fef82b618bf1855490afe094cd5e0fa8c688ddb5f41055a8bc264"
+        "2, Registry, 6fe28cee1e6fef82b618bf1855490afe094cd5e0fa8c688ddb5f41055a8bc264",
+        "3, TimeTowers, 88551db565080861f25ec736c490a3dfa4e1f7f4386c0facd546fb9216a6ef19",
+        "3, Registry, 7cc890c1ce7fb1bdcc79eeb1b3276b00cd1169f35fe516aa125d052fd4509878",
+        "3, Bonds, 9ccfd1b6c41965eac6c70fa47f73033e831eab698151ffd21fc7ef1f887f6456"
     })
     void releasedBytecodeIsFrozen(int version, String name, String sha256) throws GeneralSecurityException {
         byte[] code = SystemContract.named(name, version).runtimeCode().shared();

@@ -4,9 +4,11 @@ package net.statemesh.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -55,11 +57,16 @@ final class TowerWorld {
     final List<Log> events = new ArrayList<>();
 
     long epoch;
+    /** Whether zones attest each tower that registers, and renew that in time. */
+    private final boolean attestsAll;
+
+    private final Set<String> attestingZones = new HashSet<>();
+    private int slotsBegun;
     private boolean believes;
     private boolean isUpgraded;
 
     TowerWorld(TowerRules rules) {
-        this(rules, 2);
+        this(rules, 3);
     }
 
     TowerWorld(TowerRules rules, int version) {
@@ -67,9 +74,13 @@ final class TowerWorld {
         network.precompiles = ETHEREUMS.with(VdfVerification.ADDRESS, new VdfVerification(List.of(DISCRIMINANT)));
         system(0, TowerCalls.initialize(rules, DISCRIMINANT));
         system(0, TowerCalls.appoint(CLERK));
-        if (version == 2) {
+        if (version >= 2) {
             upgrade();
         }
+        if (version == 3) {
+            network.upgradeToVersion3();
+        }
+        attestsAll = version == 3;
     }
 
     void upgrade(Address... foundingOperators) {
@@ -144,6 +155,10 @@ final class TowerWorld {
         if (isUpgraded) {
             admit(zone, "node-" + number, number);
         }
+        if (attestsAll) {
+            attestingZones.add(zone);
+            administer(RegistryCalls.attest(zone, List.of(nodeKey(number).address()), List.of()));
+        }
         assertThat(send(number, isUpgraded ? MIN_BALANCE : 0, registration(number, zone)))
                 .isEmpty();
     }
@@ -194,6 +209,9 @@ final class TowerWorld {
             network.randomness = Keccak256.hash(network.randomness.toBytes());
             network.timeSeconds += rules.slotSeconds();
             system(REWARD_PER_SLOT, TowerCalls.beginSlot());
+            if (++slotsBegun % Attestation.VALID_SLOTS == 0) {
+                attestingZones.forEach(zone -> administer(RegistryCalls.attest(zone, List.of(), List.of())));
+            }
             IntStream.of(provers).forEach(number -> assertThat(prove(number)).isEmpty());
         }
     }

@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
 import net.statemesh.client.TowerRegistry;
+import net.statemesh.client.ZoneAttester;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.transaction.TransactionDraft;
@@ -177,7 +180,10 @@ class TowerServiceTest {
         startChain();
         start(config);
 
-        eventually(() -> assertThat(chain().hasRegistry()).isTrue());
+        eventually(() -> assertThat(chain().hasBonds()).isTrue());
+        awaitGrowth();
+        new ZoneAttester(config.zone(), KeyFile.read(folder.resolve("validator.key")), InstantSource.system())
+                .attest(chain(), new ZoneAttester.Keys(Set.of(operator.nodeKey().toString()), Set.of()));
         awaitGrowth();
         assertThat(chain().towers().holdingOf(operator.address()).bondWei()).isGreaterThan(Word.ZERO);
     }

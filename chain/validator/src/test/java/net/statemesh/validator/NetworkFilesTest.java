@@ -58,7 +58,7 @@ class NetworkFilesTest {
                 "protocolVersion | 2, \"peers\": [\"host:5050\"] | it must be ID@HOST:PORT",
                 "protocolVersion | 2, \"billing\": {} | /billing/stablecoin: the field is missing",
                 "maxValidators | 1 | the number of /founders is 2",
-                "protocolVersion | 3 | /protocolVersion is 3; this release supports 1 to 2"
+                "protocolVersion | 4 | /protocolVersion is 4; this release supports 1 to 3"
             })
     void unusableValueIsNamed(String field, String value, String words) throws IOException {
         Files.writeString(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import net.statemesh.load.SteadyRequests;
@@ -52,8 +53,12 @@ abstract class NodeJail extends ZoneSubject<EmbeddedZone> {
         assertThat(zone.admin().ok("node", "history", node)).contains("NodeJailed", "NodeElected");
         JsonNode earnings =
                 zone.admin().statemesh("node", "earnings", node, "-o", "json").json();
-        assertThat(earnings.path("earnedWei").asText())
-                .isEqualTo(earnings.path("proofs").asText() + "0".repeat(16));
+        // Proofs before the zone's first attestation earn nothing.
+        BigDecimal rewardedProofs = new BigDecimal(earnings.path("earnedWei").asText()).movePointLeft(16);
+        assertThat(rewardedProofs.longValueExact())
+                .isBetween(
+                        earnings.path("proofs").asLong() / 2,
+                        earnings.path("proofs").asLong());
     }
 
     /** That of the epoch in which it was stopped, unless it had proven more than half of that by then. */

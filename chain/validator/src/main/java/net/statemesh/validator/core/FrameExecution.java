@@ -3,6 +3,7 @@ package net.statemesh.validator.core;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.StakingCalls.ElectedValidator;
@@ -105,14 +106,16 @@ final class FrameExecution {
         }
         int version = epoch.protocolVersion();
         EpochRecord before = ChainRecords.epoch(store, epoch.number() - 1L);
-        boolean isUpgrade =
-                epoch.number() == 1 ? version > Protocol.V1 : before != null && version > before.protocolVersion();
+        int previous = epoch.number() == 1
+                ? Protocol.V1
+                : Objects.requireNonNullElse(before, epoch).protocolVersion();
+        boolean isUpgrade = version > previous;
         List<SystemCall> removals = network.recoveries().stream()
                 .filter(each -> each.block() + 1 == epoch.anchorBlock() && !each.conflictsWith(store))
                 .map(each -> new SystemCall(STAKING, Word.ZERO, StakingCalls.deactivate(each.removed())))
                 .toList();
         if (isUpgrade || !removals.isEmpty()) {
-            Content migration = isUpgrade ? Protocol.migrationTo(version, network) : Content.NONE;
+            Content migration = isUpgrade ? Protocol.migrationFrom(previous, network) : Content.NONE;
             blocks.append(
                     blocks.implied(epoch, isUpgrade ? Protocol.upgradeTo(version, network) : null),
                     _ -> migration.then(new Content(removals, List.of())),

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import net.statemesh.contracts.ContractsV3;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Fork;
+import net.statemesh.evm.type.Word;
 import net.statemesh.lachesis.Claim;
 import net.statemesh.ledger.block.Header;
 import net.statemesh.ledger.block.SignedTransaction;
@@ -23,6 +25,7 @@ import net.statemesh.validator.core.TestCluster.Node;
 import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
+import net.statemesh.validator.genesis.DevNetwork;
 import org.junit.jupiter.api.Test;
 
 class UpgradeTest {
@@ -129,5 +132,41 @@ class UpgradeTest {
 
         assertThat(core.ledger().head().hash())
                 .hasToString("0x93cc75065b0eb250cf313884e7054847f4ec60e3269155b8a37482a11e45dd6d");
+    }
+
+    /** A release that knew only version 2 wrote these events and this hash. They include rewarded proofs and elections. */
+    @Test
+    void historyOfVersion2ReplaysToTheSameBlocks() throws Exception {
+        ChainRules rules = new ChainRules(5_000, Long.MAX_VALUE, 30_000_000, 1_000, 100_000_000, Word.ONE, Word.ONE);
+        ChainCore core = new TestChain(
+                        1,
+                        "test",
+                        List.of(),
+                        dev -> dev.with(rules, DevNetwork.towers(1, 2)).startingAt(Protocol.V2))
+                .core(new InMemoryStore(), 0, (peer, message) -> {}, TestChain.START_MILLIS);
+
+        for (String line : Files.readAllLines(
+                Path.of(UpgradeTest.class.getResource("events-2.hex").toURI()))) {
+            core.receive(1, new Message.Events(List.of(TestChain.decode(Bytes.ofHex(line)))), TestChain.START_MILLIS);
+        }
+
+        assertThat(core.ledger().head().hash())
+                .hasToString("0xea233bf62d3cdd58b5b5d9a6120953ff39e749dc57688aae11badc26c6252e58");
+    }
+
+    @Test
+    void version3InstallsItsContractsWithoutRepeatingTheMigration() {
+        TestCluster cluster = new TestCluster(4, Protocol.V2);
+        Node old = cluster.nodes.getLast();
+        old.release = Protocol.V2;
+        cluster.startAll().runUntil(() -> cluster.nodes.getFirst().epoch() == 3);
+        assertThat(old.core.trouble()).contains("protocol version 3 since epoch 2");
+
+        old.release = Protocol.V3;
+        long upgrade = old.start().head().number();
+        assertThat(Upgrades.of(old.store, upgrade).code()).containsKey(ContractsV3.BONDS.address());
+        assertThat(cluster.chain.blocks.getLast().calls()).isEmpty();
+        cluster.follower();
+        cluster.assertContinue(cluster.nodes);
     }
 }

@@ -32,7 +32,11 @@ public final class ChainCommands {
                 leaf("change-signer", "Replace the signer key of a validator.", ChangeSigner::new),
                 regions(),
                 zones(),
-                tower());
+                tower(),
+                CommandEntry.group(
+                        "bond",
+                        "Manage the bond with which a node applied to an open zone.",
+                        leaf("return", "Withdraw a bond, or give notice if it is still held.", ReturnBond::new)));
     }
 
     private static CommandEntry keys() {
@@ -80,6 +84,14 @@ public final class ChainCommands {
                         session -> new OwnershipCommands.AcceptEntry(session, Kind.ZONE)),
                 leaf("admit", "Allow a node to build a tower in your zone.", AdmissionCommands.Admit::new),
                 leaf("revoke", "Withdraw a node's admission.", AdmissionCommands.Revoke::new),
+                leaf(
+                        "attest",
+                        "Attest which nodes are in service, so that their towers earn.",
+                        AttestationCommands.Attest::new),
+                leaf(
+                        "attester",
+                        "Let another key attest the service of your zone's nodes.",
+                        AttestationCommands.Appoint::new),
                 CommandEntry.leaf(
                         "delegate", "Let another key admit the nodes of your zone.", AdmissionCommands.Delegate::new));
     }

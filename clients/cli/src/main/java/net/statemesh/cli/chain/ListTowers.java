@@ -31,11 +31,17 @@ public final class ListTowers implements Callable<Integer> {
                     Column.of("HEIGHT", view -> Long.toString(view.tower().height())),
                     Column.of("PROOFS", TowerView::growth),
                     Column.of("STATE", TowerView::state),
+                    Column.of("REWARDED", view -> view.whyUnrewarded().isEmpty() ? "yes" : "no"),
                     Column.wide("OPERATOR", view -> view.tower().operator().toString()),
                     Column.wide(
                             "EARNED",
                             view -> Amounts.text(view.tower().earnedWei().toBigInteger())),
-                    Column.of("WHY", view -> view.standing().why())),
+                    Column.of(
+                            "WHY",
+                            view -> view.standing().why()
+                                    + view.whyUnrewarded()
+                                            .map(why -> "; " + why)
+                                            .orElse(""))),
             TowerView::node,
             TowerView::document);
 

@@ -114,6 +114,7 @@ public final class TowerEarnings extends TowerVerb {
                 Amounts.text(tower.earnedWei().toBigInteger()) + " for " + tower.height()
                         + " proofs, before gas; paid with each proof");
         facts.say("Rate", Amounts.text(perProofWei(view)) + " a proof · " + Amounts.text(perDayWei(view)) + " a day");
+        view.sayRewarded(facts);
         facts.say("Balance", Amounts.text(view.chain().balanceWei(tower.operator())) + " of " + tower.operator());
         view.sayHolding(facts);
         workloads(view).ifPresent(report -> facts.say("Workloads", report.text()));

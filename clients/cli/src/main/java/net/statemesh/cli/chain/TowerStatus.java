@@ -80,8 +80,9 @@ public final class TowerStatus extends TowerVerb {
             missing.get().steps().forEach(step -> facts.say("To do", step));
             return;
         }
+        view.sayRewarded(facts);
         if (tower.judgement().verdict() == Tower.Verdict.JAILED) {
-            facts.say("Sentence", "the tower keeps its bond and height, and each proof earns the full reward");
+            facts.say("Sentence", "the tower keeps its bond and height, and the sentence does not lower its rewards");
             facts.say("Pause", "if the zone has excused a 'node pause', the node gets work during the sentence");
         }
         if (view.zone().missesSlots(tower)) {

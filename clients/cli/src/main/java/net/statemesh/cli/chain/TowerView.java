@@ -16,6 +16,7 @@ import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.Standing;
 import net.statemesh.client.ZoneElection;
+import net.statemesh.contracts.Attestation;
 import net.statemesh.contracts.Tower;
 import net.statemesh.contracts.TowerViews;
 import net.statemesh.evm.type.Address;
@@ -25,13 +26,14 @@ import net.statemesh.evm.type.Word;
  * A tower with its zone's election state, for display. All values come from the one block of {@code chain}, even those
  * that are queried later.
  */
-record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
+record TowerView(Tower tower, ZoneElection zone, Optional<Attestation> attestation, ChainState chain) {
     /** Returns a zone's towers, sorted by node name. */
     static List<TowerView> in(String zone, ChainState chain) {
         ZoneElection election = ZoneElection.of(chain.towers(), zone);
+        Optional<Attestation> attestation = chain.attestationOf(zone);
         return chain.towers().towersIn(zone).stream()
                 .sorted(Comparator.comparing(Tower::node))
-                .map(tower -> new TowerView(tower, election, chain))
+                .map(tower -> new TowerView(tower, election, attestation, chain))
                 .toList();
     }
 
@@ -40,7 +42,8 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
         return chain.towers()
                 .towerOf(operator)
                 .filter(Tower::stands)
-                .map(tower -> new TowerView(tower, ZoneElection.of(chain.towers(), tower.zone()), chain))
+                .map(tower -> new TowerView(
+                        tower, ZoneElection.of(chain.towers(), tower.zone()), chain.attestationOf(tower.zone()), chain))
                 .orElseThrow(() -> new StateMeshException(
                         ChainErrors.NO_TOWER,
                         "The account " + operator + " has no tower.",
@@ -93,6 +96,16 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
         return zone.election().hasElected(tower);
     }
 
+    /** Empty if the tower's service is attested, or the chain does not require that yet. */
+    Optional<String> whyUnrewarded() {
+        return attestation.flatMap(
+                present -> present.whyUnrewarded(tower.nodeKey(), zone.clock().slot()));
+    }
+
+    void sayRewarded(Facts facts) {
+        facts.say("Rewarded", whyUnrewarded().map(why -> "no · " + why).orElse("yes"));
+    }
+
     String state() {
         return ApiWord.of(standing().state());
     }
@@ -129,6 +142,8 @@ record TowerView(Tower tower, ZoneElection zone, ChainState chain) {
                 .put("earnedWei", tower.earnedWei().toBigInteger().toString())
                 .put("epoch", chain.epoch())
                 .put("epochEnd", chain.epochEnd().toString());
+        document.put("rewarded", whyUnrewarded().isEmpty());
+        whyUnrewarded().ifPresent(why -> document.put("whyUnrewarded", why));
         if (found.verdict() != Tower.Verdict.NONE) {
             document.putObject("judged")
                     .put("epoch", zone.clock().epoch())

@@ -4,6 +4,7 @@ package net.statemesh.launcher.control;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.machine.Parts;
 import org.jspecify.annotations.Nullable;
 
-/** Admits the nodes that a zone has enrolled on the chain. On the zone's own chain, it first registers the zone. */
+/** Admits the nodes that a zone has enrolled on the chain, and attests their service. On the zone's own chain, it first registers the zone. */
 public final class ChainAdmissions {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
@@ -44,29 +45,46 @@ public final class ChainAdmissions {
 
     /** Starts on the machine that validates the zone's own chain. */
     public static void start(ControlMachine machine, KubernetesClient client, Parts parts) {
-        start(ZoneAuthority.of(machine, machine.folder().accountKey()), () -> true, client, parts);
+        ZoneAuthority owner = ZoneAuthority.of(machine, machine.folder().accountKey());
+        start(owner, ChainAttestations.asOwner(owner.zone(), owner.key(), owner::state), () -> true, client, parts);
     }
 
     /** Acts only while this machine leads, because machines that share a key would compete for its nonces. */
     public static void start(ZoneAuthority authority, BooleanSupplier leads, KubernetesClient client, Parts parts) {
+        start(
+                authority,
+                ChainAttestations.asDelegate(authority.zone(), authority.key(), authority::state),
+                leads,
+                client,
+                parts);
+    }
+
+    private static void start(
+            ZoneAuthority authority,
+            ChainAttestations attestations,
+            BooleanSupplier leads,
+            KubernetesClient client,
+            Parts parts) {
         ChainAdmissions admissions = new ChainAdmissions(authority);
-        SharedIndexInformer<Node> nodes = parts.keep(client.nodes()
-                        .withLabel(Labels.NODE_KEY)
-                        .runnableInformer(0)
-                        .exceptionHandler((_, _) -> true))
-                .run();
-        parts.keep(Daemon.start("chain-admissions", Set.of(StateMeshException.class), () -> {
-            if (!leads.getAsBoolean()) {
-                admissions.applied = null;
-                return INTERVAL;
-            }
-            admissions.apply(nodes.getStore().list().stream()
-                    .map(Node::getMetadata)
-                    .collect(Collectors.toMap(
-                            ObjectMeta::getName,
-                            node -> Address.ofHex(node.getLabels().getOrDefault(Labels.NODE_KEY, "")))));
-            return INTERVAL;
-        }));
+        SharedIndexInformer<Node> nodes = ChainAttestations.watchNodes(client, parts);
+        parts.keep(Daemon.start(
+                "chain-admissions", Set.of(StateMeshException.class, KubernetesClientException.class), () -> {
+                    if (!leads.getAsBoolean()) {
+                        admissions.applied = null;
+                        return INTERVAL;
+                    }
+                    try {
+                        admissions.apply(nodes.getStore().list().stream()
+                                .map(Node::getMetadata)
+                                .collect(Collectors.toMap(
+                                        ObjectMeta::getName,
+                                        node -> Address.ofHex(node.getLabels().getOrDefault(Labels.NODE_KEY, "")))));
+                    } finally {
+                        // An admission that keeps failing must not stop the rewards of the other nodes.
+                        attestations.apply(nodes, client);
+                    }
+                    return INTERVAL;
+                }));
     }
 
     /** Admits these node keys by name, and revokes the towers of all others. */
@@ -92,8 +110,22 @@ public final class ChainAdmissions {
                 authority.send("revoke " + tower.node(), List.of(RegistryCalls.revoke(zone, tower.nodeKey())));
             }
         }
+        releaseBonds(keys);
         changed(before, nodes).forEach(this::admit);
         applied = Map.copyOf(nodes);
+    }
+
+    /** A node that has left may have no tower any more. Revoking its key lets the payer withdraw the bond at once. */
+    private void releaseBonds(Set<Address> present) {
+        ChainState state = authority.state();
+        if (!state.hasBonds()) {
+            return;
+        }
+        for (Address key : state.registry().admittedKeys(zone)) {
+            if (!present.contains(key) && state.bonds().bondOf(zone, key).isPresent()) {
+                authority.send("release the bond of " + key, List.of(RegistryCalls.revoke(zone, key)));
+            }
+        }
     }
 
     /** Checking an admission takes several requests to the chain, so a node that joins must not cause a check of all others. */

@@ -55,6 +55,10 @@ public final class ZoneAuthority {
                 machine.settings().name());
     }
 
+    SigningKey key() {
+        return key;
+    }
+
     String zone() {
         return zone;
     }

@@ -47,7 +47,7 @@ class ChainGenesisCommandTest {
         String options = OPTIONS + "--validator @3:@4:1000 --validator @5:@6:1000 --account @1:50";
         assertThat(genesis(options)).as(this::output).isZero();
         String created = output();
-        assertThat(created).contains("protocol version 2", "up to 5.0%", "3 · a single failure can halt the chain");
+        assertThat(created).contains("protocol version 3", "up to 5.0%", "3 · a single failure can halt the chain");
 
         assertThat(genesis(options)).isNotZero();
         assertThat(output()).contains("already exists");

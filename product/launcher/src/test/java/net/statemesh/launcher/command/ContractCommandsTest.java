@@ -12,17 +12,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.cli.Environment;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.ChainState;
 import net.statemesh.client.KeyFile;
+import net.statemesh.client.Submission;
+import net.statemesh.client.ZoneAttester;
+import net.statemesh.contracts.BondCalls;
+import net.statemesh.contracts.ContractsV3;
 import net.statemesh.contracts.RegistryCalls;
 import net.statemesh.contracts.RegistryEntry;
 import net.statemesh.contracts.StakingCalls;
 import net.statemesh.contracts.TowerRules;
+import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
@@ -157,11 +165,16 @@ class ContractCommandsTest {
         ok("chain tower offer " + node.address() + " " + owner + " --key @box/operator.key");
         ok("chain tower accept " + node.address() + " --key @owner");
         assertThat(ok(status)).contains("100% in its next election", owner + " · bond 1 MESH");
+        assertThat(ok(status)).contains("no · the zone has not attested");
+        ok("chain zones attester eu-1 " + fundedAccount("attester") + " --key @owner");
+        attest("attester", node.nodeKey());
+        assertThat(ok(status)).containsPattern("Rewarded:? +yes");
         ok("chain zones revoke eu-1 box --key @owner");
         assertThat(ok(status)).contains(" 0% in its next election", "has revoked", remedy(node));
         ok("chain tower retire " + node.address() + " --yes --key @owner");
         assertThat(ok("chain account --key @owner")).contains("100.99");
         assertOnlyTheCurrentDelegateAdmits(owner);
+        assertBondIsReturnedAfterARevocation();
     }
 
     private void assertOnlyTheCurrentDelegateAdmits(String owner) {
@@ -176,6 +189,8 @@ class ContractCommandsTest {
         ok("chain zones delegate eu-1 " + delegate + " --key @owner");
         zone.send("admit", admission);
         assertThat(state().registry().nodeKeyOf("eu-1", "rack")).contains(key);
+        attest("delegate", key);
+        assertThat(state().registry().attestationOf("eu-1").serving()).containsExactly(key);
         Bytes theft = RegistryCalls.offerOwnership(RegistryEntry.Kind.ZONE, "eu-1", Address.ofHex(delegate));
         for (Bytes call : List.of(theft, RegistryCalls.multicall(List.of(theft)))) {
             assertThatThrownBy(() -> zone.send("steal", List.of(call))).hasMessageContaining("NotAuthorized");
@@ -183,11 +198,36 @@ class ContractCommandsTest {
 
         ok("chain zones revoke eu-1 rack --key @owner");
         ok("chain zones delegate eu-1 none --key @owner");
+        assertThatThrownBy(() -> attest("delegate", key)).hasMessageContaining("NotAuthorized");
         assertThatThrownBy(() -> zone.send("admit", admission)).hasMessageContaining("NotAuthorized");
         assertThat(state().registry().nodeKeyOf("eu-1", "rack")).isEmpty();
         ok("chain zones update eu-1 --owner " + owner + " --key @owner");
         ok("chain zones accept eu-1 --key @owner");
         assertThat(ok("chain zones list")).contains(owner);
+    }
+
+    private void attest(String keyFile, Address nodeKey) {
+        new ZoneAttester("eu-1", KeyFile.read(folder.resolve(keyFile)), InstantSource.system())
+                .attest(state(), new ZoneAttester.Keys(Set.of(nodeKey.toString()), Set.of()));
+    }
+
+    private void assertBondIsReturnedAfterARevocation() {
+        SigningKey payer = KeyFile.read(folder.resolve("account.key"));
+        ChainClient client = new ChainClient(rpc);
+        Submission lock = new Submission(
+                client::call,
+                payer,
+                Optional.of(ContractsV3.BONDS.address()),
+                DevNetwork.coins(2).toBigInteger(),
+                BondCalls.lock(state().chainId(), payer.address(), "eu-1", payer, 0));
+        client.awaitReceipt(lock.send(lock.estimate(0)));
+        String command = "chain bond return eu-1 " + payer.address();
+
+        assertThat(run(1, command + " --key @owner")).contains("BondOfAnotherPayer");
+        assertThat(ok(command)).contains("You have given notice");
+        ok("chain zones revoke eu-1 " + payer.address() + " --key @owner");
+        assertThat(ok(command)).contains("Returned the bond of 2 MESH");
+        assertThat(run(1, command)).contains("has no bond");
     }
 
     private String remedy(Operator node) {

@@ -25,6 +25,16 @@ final class TowersJourney extends Journey implements Journey.WithFinish {
                         .firstEpochWithNodes(setup.zone().nodes().size()))
                 .isPositive();
         heights.putAll(heights());
+        eventually(() -> assertThat(json(setup.admin(), "towers").findParents("nodeKey"))
+                .filteredOn(tower ->
+                        setup.zone().nodes().contains(tower.path("node").asText()))
+                .isNotEmpty()
+                .allSatisfy(tower -> {
+                    assertThat(tower.path("rewarded").asBoolean())
+                            .as("%s", tower)
+                            .isTrue();
+                    assertThat(tower.path("earnedWei").asText()).isNotEqualTo("0");
+                }));
     }
 
     /** A tower keeps its height through every fault, and grows again. */
