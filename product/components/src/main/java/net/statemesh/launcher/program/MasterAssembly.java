@@ -16,6 +16,7 @@ import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.console.ZoneConsole;
 import net.statemesh.launcher.control.ChainAdmissions;
+import net.statemesh.launcher.control.ChainAttestations;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.EnrollmentPublisher;
 import net.statemesh.launcher.control.ZoneAuthority;
@@ -84,6 +85,7 @@ final class MasterAssembly {
             }
             parts.keep(RegistryClearing.start(client, registry, folder.registryImages()));
             parts.keep(HealthAssembly.inLocalZone(site));
+            ChainAttestations.start(site, client, parts);
             server.metrics().add(master.figures());
             life.untilSignalledOrFailed(master.ready());
         }
