@@ -196,11 +196,15 @@ public final class MachineObserver implements AutoCloseable {
 
     /** A machine without a kubelet stores nothing for customers. */
     static LongUnaryOperator reserveOf(NodeFolder node) throws IOException {
+        return Files.notExists(node.path().resolve(SettingsFile.KUBELET_CONFIG))
+                ? _ -> DiskReserve.MIN_BYTES
+                : kubeletReserveOf(node);
+    }
+
+    /** A kubelet whose configuration is missing or damaged can still be running, and is assumed to keep the full reserve. */
+    static LongUnaryOperator kubeletReserveOf(NodeFolder node) throws IOException {
         Path kubelet = node.path().resolve(SettingsFile.KUBELET_CONFIG);
-        if (Files.notExists(kubelet)) {
-            return _ -> DiskReserve.MIN_BYTES;
-        }
-        boolean sharesKernel = !Json.treeOrMissing(Files.readAllBytes(kubelet))
+        boolean sharesKernel = Files.exists(kubelet) && !Json.treeOrMissing(Files.readAllBytes(kubelet))
                 .path("cgroupRoot")
                 .asText()
                 .isEmpty();

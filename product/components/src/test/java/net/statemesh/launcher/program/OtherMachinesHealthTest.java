@@ -38,6 +38,14 @@ class OtherMachinesHealthTest {
     Path root;
 
     @Test
+    void pullsLeaveTheFullReserveIfTheKubeletsConfigurationIsMissingOrDamaged() throws IOException {
+        NodeFolder node = new NodeFolder(root);
+        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30)).isEqualTo(10L << 30);
+        Files.writeString(root.resolve("kubelet.json"), "{");
+        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30)).isEqualTo(10L << 30);
+    }
+
+    @Test
     void nodeIsJudgedByTheReserveOfItsKubelet() throws IOException {
         NodeFolder node = new NodeFolder(root);
         assertThat(MachineObserver.reserveOf(node).applyAsLong(100L << 30)).isEqualTo(2L << 30);
