@@ -23,13 +23,13 @@ public record NetworkPlan(int octet, int nodeCount) {
 
     /** The names that {@link #extra} accepts, for messages. */
     public static final String EXTRA_NAMES =
-            "control-2 to control-6, edge-1 to edge-9, and validator-1 to validator-10";
+            "control-2 to control-6, edge-1 to edge-9, guest-1 to guest-9, and validator-1 to validator-10";
 
-    private static final Pattern EXTRA = Pattern.compile("control-[2-6]|edge-[1-9]|validator-([1-9]|10)");
+    private static final Pattern EXTRA = Pattern.compile("control-[2-6]|(edge|guest)-[1-9]|validator-([1-9]|10)");
 
     /** What is added to the number in a machine's name to number its link. Its address ends with ten more. */
     private static final Map<String, Integer> LINK_OFFSETS =
-            Map.of("node", 0, "control", 30, "edge", 40, "validator", 50);
+            Map.of("node", 0, "control", 30, "edge", 40, "validator", 50, "guest", 70);
 
     public NetworkPlan {
         if (octet < FIRST_OCTET || octet > LAST_OCTET) {

@@ -102,6 +102,9 @@ public record NamespaceMachine(ZoneFolder folder, ZoneRecord zone, NodeRecord no
                 memoryBytes,
                 memoryBytes);
         cgroups.prefer(name, zone.nodes().size() + 1);
+        if (name.startsWith("guest-")) {
+            cgroups.delegatePods(name);
+        }
         machine.boot();
         return machine;
     }
