@@ -26,7 +26,7 @@ prepare_zone_tests() {
 # shellcheck disable=SC2120 # ./build passes further packages
 prepare_journeys() {
   prepare_zone_tests "${mesh_packages[@]}" "${vm_packages[@]}" prometheus:promtool prometheus-alertmanager:amtool \
-    chromium:chromium tcpdump:tcpdump procps:pgrep "$@"
+    chromium:chromium tcpdump:tcpdump procps:pgrep vde2:wirefilter "$@"
   install_s3_clients
   install_seaweedfs || say "The tests with a customer's own bucket will fail. Put SeaweedFS's weed on the PATH, or install micromamba, which fetches it."
   # `vms enable` downloads the kernel that the package lists name, and the archive keeps only recent ones.

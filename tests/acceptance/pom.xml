@@ -37,6 +37,11 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>capacity</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>load</artifactId>
       <scope>test</scope>
     </dependency>

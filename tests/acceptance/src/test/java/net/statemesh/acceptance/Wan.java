@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The network between the machines of a zone: 40 ms of delay and 1% loss in each direction, with node-2 and node-3 behind separate NATs. */
-final class Wan implements AutoCloseable {
+public final class Wan implements AutoCloseable {
     private static final List<String> MACHINES = List.of("control-1", "node-1", "node-2", "node-3");
     private static final List<String> ROUTERS = List.of("public", "public", "nat", "symmetric-nat");
     private static final Path SCRIPT = Path.of(Shell.statemesh()).resolveSibling("tests/acceptance/wan-link");
@@ -21,7 +21,7 @@ final class Wan implements AutoCloseable {
     private final Map<String, Companion> links = new HashMap<>();
     private int connections;
 
-    Wan(Zone zone) {
+    public Wan(Zone zone) {
         this.zone = zone;
     }
 
@@ -39,6 +39,15 @@ final class Wan implements AutoCloseable {
     /** Does nothing if the machine has its router. A power loss removes it. */
     void connect(String machine) {
         int number = MACHINES.indexOf(machine);
+        connect(machine, number, ROUTERS.get(number));
+    }
+
+    /** Puts a machine of {@code dev node add}, which has printed its address, behind a NAT. */
+    public void connectBehindNat(String machine, String address) {
+        connect(machine, Integer.parseInt(address.substring(address.lastIndexOf('.') + 1)) - 10, "nat");
+    }
+
+    private void connect(String machine, int number, String router) {
         if (Files.exists(Path.of("/sys/class/net/sm" + network(zone) + "-" + number, "tun_flags"))) {
             return;
         }
@@ -53,7 +62,7 @@ final class Wan implements AutoCloseable {
                         SCRIPT.toString(),
                         network(zone),
                         Integer.toString(number),
-                        ROUTERS.get(number)));
+                        router));
         ZoneSubject.await().untilAsserted(() -> assertThat(log).content().contains("connected"));
     }
 

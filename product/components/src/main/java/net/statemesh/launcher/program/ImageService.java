@@ -38,8 +38,8 @@ final class ImageService {
 
     private static DiskHeadroom headroom(NodePaths paths) throws IOException {
         Libc.FileSystemUse disk = Libc.fileSystemUse(paths.containerd());
-        long reserveBytes =
-                MachineObserver.kubeletReserveOf(paths.node()).applyAsLong(disk.bytes().total());
+        long reserveBytes = MachineObserver.kubeletReserveOf(paths.node())
+                .applyAsLong(disk.bytes().total());
         long reserveInodes = disk.inodes().total() / 100 * DiskReserve.NODE_INODES_PERCENT;
         return new DiskHeadroom(
                 disk.bytes().available() - reserveBytes, disk.inodes().free() - reserveInodes);

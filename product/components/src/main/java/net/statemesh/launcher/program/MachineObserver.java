@@ -204,10 +204,11 @@ public final class MachineObserver implements AutoCloseable {
     /** A kubelet whose configuration is missing or damaged can still be running, and is assumed to keep the full reserve. */
     static LongUnaryOperator kubeletReserveOf(NodeFolder node) throws IOException {
         Path kubelet = node.path().resolve(SettingsFile.KUBELET_CONFIG);
-        boolean sharesKernel = Files.exists(kubelet) && !Json.treeOrMissing(Files.readAllBytes(kubelet))
-                .path("cgroupRoot")
-                .asText()
-                .isEmpty();
+        boolean sharesKernel = Files.exists(kubelet)
+                && !Json.treeOrMissing(Files.readAllBytes(kubelet))
+                        .path("cgroupRoot")
+                        .asText()
+                        .isEmpty();
         return diskBytes -> DiskReserve.ofNode(diskBytes, sharesKernel);
     }
 

@@ -40,9 +40,11 @@ class OtherMachinesHealthTest {
     @Test
     void pullsLeaveTheFullReserveIfTheKubeletsConfigurationIsMissingOrDamaged() throws IOException {
         NodeFolder node = new NodeFolder(root);
-        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30)).isEqualTo(10L << 30);
+        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30))
+                .isEqualTo(10L << 30);
         Files.writeString(root.resolve("kubelet.json"), "{");
-        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30)).isEqualTo(10L << 30);
+        assertThat(MachineObserver.kubeletReserveOf(node).applyAsLong(100L << 30))
+                .isEqualTo(10L << 30);
     }
 
     @Test

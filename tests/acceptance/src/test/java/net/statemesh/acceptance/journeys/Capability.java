@@ -25,7 +25,8 @@ enum Capability {
     CHAIN("Blockchain", ChainJourney::new, "validator", "chain"),
     TOWERS("Time Towers, elections and jail", TowersJourney::new, "tower", "master"),
     MACHINES("Zones across operators' machines", MachinesJourney::new, "enrollment", "node-service"),
-    BILLING("Metering, billing and stablecoin payments", BillingJourney::new, "billing");
+    BILLING("Metering, billing and stablecoin payments", BillingJourney::new, "billing"),
+    OPEN("Open zones and measured capacity", OpenJourney::new, "enrollment", "master", "billing");
 
     private final String title;
 
@@ -72,7 +73,7 @@ enum Capability {
     private boolean isAvailableOn(Engine engine) {
         return switch (this) {
             case REGIONS, BRIDGE -> engine == Engine.EMBEDDED;
-            case MESH, MACHINES -> engine == Engine.KUBERNETES;
+            case MESH, MACHINES, OPEN -> engine == Engine.KUBERNETES;
             default -> true;
         };
     }
