@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class OpenZoneTest {
+class OpenNetworkTest {
     private static final int UNREWARDED_PROOFS = 3;
 
     private static final String LIMIT = """
@@ -108,7 +108,7 @@ class OpenZoneTest {
         setup.admin().run("sh", "-ec", SPLIT, "sh", first.cgroup()).succeeded();
         join(first, first.cgroup() + "/first", OpenJourney.SMALL_OFFER);
         join(second, first.cgroup() + "/second", OpenJourney.SMALL_OFFER);
-        eventually(() -> assertThat(guests).anyMatch(OpenZoneTest::isFailing));
+        eventually(() -> assertThat(guests).anyMatch(OpenNetworkTest::isFailing));
         GuestOperator found = isFailing(first) ? first : second;
         awaitUnrewardedProofs(found);
         assertUnpaid(found);
@@ -136,15 +136,18 @@ class OpenZoneTest {
                 .run("statemesh host stop node-service && statemesh host stop kubelet")
                 .succeeded();
 
-        towerOnly.awaitEarnings("creditedMicros");
-        assertThat(towerOnly.reputation().path("availability").asDouble()).isLessThan(1);
         assertThat(awaitFailing(stopped).path("failure").asText()).contains("reports pods as running");
+        awaitUnrewardedProofs(stopped);
+        awaitUnrewardedProofs(towerOnly);
+        towerOnly.awaitEarnings("creditedMicros");
+        towerOnly.run("statemesh host start").succeeded();
         assertThat(awaitFailing(throttled).at("/proven/cpuMillis").asLong()).isLessThan(350);
         for (GuestOperator cheat : List.of(throttled, stopped)) {
             cheat.awaitEarnings("withheldMicros");
             assertUnpaid(cheat);
         }
-        guests.forEach(OpenZoneTest::awaitUnrewardedProofs);
+        awaitUnrewardedProofs(throttled);
+ eventually(() -> assertThat(towerOnly.reputation().path("availability").asDouble(1)).isLessThan(1));
         assertThat(Journey.json(journey.owner(), "bill", "--from=2020-01-01")
                         .path("credits")
                         .findValuesAsText("reason"))
