@@ -147,7 +147,8 @@ class OpenNetworkTest {
             assertUnpaid(cheat);
         }
         awaitUnrewardedProofs(throttled);
- eventually(() -> assertThat(towerOnly.reputation().path("availability").asDouble(1)).isLessThan(1));
+        eventually(() -> assertThat(towerOnly.reputation().path("availability").asDouble(1))
+                .isLessThan(1));
         assertThat(Journey.json(journey.owner(), "bill", "--from=2020-01-01")
                         .path("credits")
                         .findValuesAsText("reason"))

@@ -3,15 +3,36 @@ package net.statemesh.zone.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.node.Seat;
+import net.statemesh.api.node.TrustTier;
+import net.statemesh.api.price.HoldbackTerms;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
 import org.junit.jupiter.api.Test;
 
 class DiscountTest {
+    private static final PriceList PRICES = new PriceList(
+            Prices.DEFAULT,
+            0,
+            60,
+            Map.of(TrustTier.MEASURED, Prices.parse("cap", "cpu=0 memory=0")),
+            HoldbackTerms.DEFAULT);
+
+    @Test
+    void aCheaperTierIsADiscountDownToTheFloor() {
+        Node node = new NodeBuilder()
+                .withNewMetadata()
+                .addToLabels(TrustTier.LABEL, "measured")
+                .endMetadata()
+                .build();
+        assertThat(Discount.of(node, PRICES)).isBetween(0.749, 0.751);
+    }
+
     @Test
     void theCheaperOfTwoEqualNodesWins() {
         assertThat(choice("cpu=0.003", false)).contains("b");
@@ -54,6 +75,6 @@ class DiscountTest {
                         .build(),
                 Seat.WITHOUT_ELECTIONS,
                 true,
-                Prices.DEFAULT);
+                PRICES);
     }
 }
