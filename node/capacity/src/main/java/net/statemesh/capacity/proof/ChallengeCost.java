@@ -12,7 +12,7 @@ public final class ChallengeCost {
     /** Memory and disk are each proved in this many equal steps. */
     static final int STEPS = 8;
 
-    static final Duration START_LIMIT = Duration.ofSeconds(120);
+    static final Duration START_LIMIT = Duration.ofMinutes(2);
     static final Duration CPU_LIMIT = Duration.ofSeconds(30);
     static final Duration WALK_LIMIT = Duration.ofSeconds(4);
 
