@@ -137,6 +137,11 @@ class TowerServiceTest {
         eventually(() -> assertThat(service.readiness().text()).contains(word));
     }
 
+    private void attest() {
+        new ZoneAttester(config.zone(), KeyFile.read(folder.resolve("validator.key")), InstantSource.system())
+                .attest(chain(), new ZoneAttester.Keys(Set.of(operator.nodeKey().toString()), Set.of()));
+    }
+
     private void awaitGrowth() {
         long before = height();
         eventually(() -> assertThat(height()).isGreaterThan(before + 1));
@@ -167,6 +172,9 @@ class TowerServiceTest {
 
         eventually(
                 () -> assertThat(chain().towers().electionOf("eu-1").elected()).isOne());
+        assertThat(operator.tower(chain()).orElseThrow().earnedWei()).isEqualTo(Word.ZERO);
+        attest();
+        awaitGrowth();
         assertEachProofWasPaidForOnce();
         assertThat(chain().balanceWei(operator.address()))
                 .as("proofs earn more than their gas, and one of the ten coins is the bond")
@@ -182,8 +190,7 @@ class TowerServiceTest {
 
         eventually(() -> assertThat(chain().hasBonds()).isTrue());
         awaitGrowth();
-        new ZoneAttester(config.zone(), KeyFile.read(folder.resolve("validator.key")), InstantSource.system())
-                .attest(chain(), new ZoneAttester.Keys(Set.of(operator.nodeKey().toString()), Set.of()));
+        attest();
         awaitGrowth();
         assertThat(chain().towers().holdingOf(operator.address()).bondWei()).isGreaterThan(Word.ZERO);
     }
