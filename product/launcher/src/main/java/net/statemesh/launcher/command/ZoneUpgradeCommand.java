@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.health.Check;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.join.protocol.UpgradeReport;
@@ -179,9 +180,15 @@ public final class ZoneUpgradeCommand implements Callable<Integer> {
         return observer.controlMachine(machine).checks().stream()
                 .filter(check -> check.name().equals("component")
                         && !check.passes()
+                        && !isLaggingChainNode(check)
                         && !check.machine().equals(machine.name()))
                 .map(check -> check.title() + ": " + check.cause())
                 .findFirst();
+    }
+
+    /** Chain nodes of an older release stop when a protocol version activates. Two such machines must not wait for each other. */
+    private static boolean isLaggingChainNode(Check check) {
+        return check.subject().equals("chain") && check.cause().contains("/readyz responds with status");
     }
 
     private List<String> continuation(MachineSetup setup) {
