@@ -33,7 +33,7 @@ class OpenZoneTest {
                     List.of()),
             "",
             OpenTerms.DEFAULT,
-            new PriceList(Prices.parse("prices", "cpu=0.01 memory=0.00125"), 1000, 3600).data(),
+            new PriceList(Prices.DEFAULT.with(Prices.parse("prices", "cpu=0.01 memory=0.00125")), 1000, 3600).data(),
             new Messages.Utilization(0.9, 0.25, 10, 2),
             Instant.EPOCH);
 
