@@ -4,8 +4,10 @@ package net.statemesh.launcher.command;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.chain.OperatorMachine;
 import net.statemesh.launcher.join.BondReturn;
 import net.statemesh.launcher.join.Leave;
 import net.statemesh.launcher.join.Membership;
@@ -49,6 +51,15 @@ public final class NodeLeaveCommand implements Callable<Integer> {
         this.session = session;
     }
 
+    private static boolean hasFailedLastChallenge() {
+        try {
+            return OperatorMachine.THIS.reputation().brief().challenges().stream()
+                    .anyMatch(last -> !last.passed());
+        } catch (StateMeshException _) {
+            return false; // A node must be able to leave a zone that is unavailable.
+        }
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<Membership> found = Membership.read();
@@ -59,6 +70,11 @@ public final class NodeLeaveCommand implements Callable<Integer> {
         RootOnly.require(session, command, "only root can stop the services of a node.");
         if (found.isPresent()) {
             Membership membership = found.get();
+            if (BondReturn.isDue() && hasFailedLastChallenge()) {
+                session.console()
+                        .progress(
+                                "Warning: this node failed its last challenge. If it leaves before it passes another, it loses the earnings that are held back.");
+            }
             if (!confirmation.given(
                     session,
                     "Take " + membership.node() + " out of " + membership.zone()
