@@ -129,7 +129,10 @@ abstract contract Elections is Towers, SystemCalled {
         if (tower.judgedHeight > towersV2().tallestSoFar) towersV2().tallestSoFar = tower.judgedHeight;
         // Excused slots count only for towers that are already candidates.
         uint256 proofs = tower.verdict == Verdict.Candidate ? round.conduct.proofs : tower.proofs;
-        Verdict verdict = Judgement.verdict(round.rules, tower.sentence, proofs, round.time.judgedSlots, tower.operator.balance);
+        uint256 balance = tower.operator.balance;
+        // The gas of unrewarded proofs still counts, so that a zone that does not attest keeps its candidates.
+        if (balance < round.rules.minBalance) balance += towersV2().unrefundedWei[id];
+        Verdict verdict = Judgement.verdict(round.rules, tower.sentence, proofs, round.time.judgedSlots, balance);
         tower.verdict = verdict;
         if (verdict == Verdict.Candidate) {
             uint256 ticket = Lottery.ticket(tower.judgedHeight, round.tallest, _randomness, id);

@@ -113,6 +113,20 @@ class AttestationsTest {
     }
 
     @Test
+    void gasOfUnrewardedProofsCountsTowardsTheMinimumBalance() {
+        world.slots(3, 1, 2);
+        world.network.baseFee = Word.ONE;
+        world.slots(1, 1, 2);
+        world.network.baseFee = Word.ZERO;
+        world.setBalance(1, MIN_BALANCE - 100_000);
+        world.setBalance(2, 100_000);
+        world.endEpoch();
+
+        assertThat(world.elected(ZONE)).containsExactly("node-1");
+        assertThat(world.tower(2).judgement().verdict()).isEqualTo(Tower.Verdict.BALANCE_TOO_LOW);
+    }
+
+    @Test
     void attesterCanOnlyAttestAndOnlyForTheOwnerThatAppointedIt() {
         Bytes renewal = RegistryCalls.attest(ZONE, keys(), keys());
         Bytes appointment = RegistryCalls.appointAttester(ZONE, operator(8));

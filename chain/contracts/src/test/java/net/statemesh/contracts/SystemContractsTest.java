@@ -28,7 +28,7 @@ class SystemContractsTest {
         "2, Staking, cd384dcc8e821151415af852e3f8d6fbf9754993694c43c085c4f0834fe7004d",
         "2, TimeTowers, f40fb640198bdf12d13f514ad0ade4daeb783a23c0ab05da7a26c0b7d450c841",
         "2, Registry, 6fe28cee1e6fef82b618bf1855490afe094cd5e0fa8c688ddb5f41055a8bc264",
-        "3, TimeTowers, 88551db565080861f25ec736c490a3dfa4e1f7f4386c0facd546fb9216a6ef19",
+        "3, TimeTowers, 556eb9b015836f66f0ec28d4d821bc8897644277f1611dd1a1b64297e8041663",
         "3, Registry, 7cc890c1ce7fb1bdcc79eeb1b3276b00cd1169f35fe516aa125d052fd4509878",
         "3, Bonds, 9ccfd1b6c41965eac6c70fa47f73033e831eab698151ffd21fc7ef1f887f6456"
     })
