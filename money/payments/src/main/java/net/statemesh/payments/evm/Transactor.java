@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import net.statemesh.client.Submission;
 import net.statemesh.client.Submission.Fees;
+import net.statemesh.daemon.Retry;
 import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Address;
@@ -25,6 +26,9 @@ public final class Transactor {
     /** The state can change between the estimate and the block. */
     private static final long MARGIN_GAS = 80_000;
 
+    private static final String PENDING = "pending";
+    private static final int MAX_NONCE_ATTEMPTS = 3;
+
     private final Chain chain;
     private final SigningKey key;
     private final String nonceTag;
@@ -37,7 +41,7 @@ public final class Transactor {
 
     /** For a person's key: transactions queue behind those that are pending. */
     public static Transactor shared(Chain chain, SigningKey key) {
-        return new Transactor(chain, key, "pending");
+        return new Transactor(chain, key, PENDING);
     }
 
     /** For a service's own key: a retry reuses the nonce of a stuck transaction, so duplicates cannot pile up. */
@@ -64,7 +68,17 @@ public final class Transactor {
                     "The account " + address() + " cannot pay for gas on chain " + chain.id() + ".",
                     "send it at least " + cost + " wei of that chain's coin");
         }
-        return chain.submit(submission.sign(nonceTag, fees));
+        return new Retry(MAX_NONCE_ATTEMPTS, this::hasLostNonce)
+                .call(() -> chain.submit(submission.sign(nonceTag, fees)));
+    }
+
+    /**
+     * Returns whether another process has just used the nonce of a shared key. "Nonce too low" does not count, because a proxy that
+     * repeats the request causes it for a transaction that has succeeded.
+     */
+    private boolean hasLostNonce(Exception failure) {
+        return nonceTag.equals(PENDING)
+                && String.valueOf(failure.getMessage()).contains("replacement transaction underpriced");
     }
 
     /** Deploys a contract unless it exists. Its address depends only on the code, the arguments and the salt. */
