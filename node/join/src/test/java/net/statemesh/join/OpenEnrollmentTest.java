@@ -22,9 +22,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
@@ -47,6 +49,7 @@ import net.statemesh.join.grant.Bonds;
 import net.statemesh.join.grant.GrantRoles;
 import net.statemesh.join.grant.GrantStore;
 import net.statemesh.join.grant.MachineEntry;
+import net.statemesh.join.grant.MeshGrants;
 import net.statemesh.join.grant.NodeTerms;
 import net.statemesh.join.protocol.Allocatable;
 import net.statemesh.join.protocol.EnrollmentEndpoint;
@@ -55,6 +58,7 @@ import net.statemesh.join.protocol.InvitationToken;
 import net.statemesh.join.protocol.Messages;
 import net.statemesh.join.protocol.NodeAssignment;
 import net.statemesh.join.protocol.UpgradeReport;
+import net.statemesh.mesh.membership.Membership;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -320,6 +324,34 @@ class OpenEnrollmentTest {
         zone.advance(Duration.ofDays(2));
         zone.nodes.prune();
         assertThat(new GrantStore(service).find(name + "-2")).isEmpty();
+    }
+
+    @Test
+    void applicantsCannotGrowTheRevocationsThatTheMeshKeeps() throws Exception {
+        Machine leaver = new Machine(1);
+        leaver.leave(leaver.join("left"));
+        Machine lapsed = new Machine(2);
+        lapsed.join("lapsed");
+        bonds.remove(lapsed.address);
+        review();
+        NodeAssignment banned = new Machine(3).join("banned");
+        zone.nodes.revoke("banned", "abuse");
+        Machine trusted = new Machine(4);
+        NodeAssignment vouched = trusted.join("vouched");
+        zone.nodes.vouch("vouched");
+        trusted.leave(vouched);
+
+        CompletableFuture<Membership> seen = new CompletableFuture<>();
+        try (AutoCloseable _ =
+                new MeshGrants(service, net.statemesh.mesh.membership.SigningKey.generate()).watch(seen::complete)) {
+            Membership mesh = seen.get(1, TimeUnit.MINUTES);
+            assertThat(mesh.grants()).isEmpty();
+            assertThat(mesh.revoked()).containsExactlyInAnyOrder(banned.id(), vouched.id());
+        }
+        CompletableFuture<Membership> denied = new CompletableFuture<>();
+        try (AutoCloseable _ = MeshGrants.watch(new GrantStore(service), denied::complete)) {
+            assertThat(denied.get(1, TimeUnit.MINUTES).revoked()).hasSize(4);
+        }
     }
 
     @Test

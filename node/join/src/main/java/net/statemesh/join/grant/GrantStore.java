@@ -85,7 +85,7 @@ public final class GrantStore {
     /** Returns the certificate groups of the grants that are revoked now. */
     public Set<String> revokedGroups() {
         Set<String> groups = new HashSet<>();
-        new GrantWatch(membership -> groups.addAll(revokedGroups(membership))).list(this);
+        new GrantWatch(_ -> true, membership -> groups.addAll(revokedGroups(membership))).list(this);
         return groups;
     }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.mesh.membership.Grant;
 import net.statemesh.mesh.membership.Membership;
@@ -26,12 +27,15 @@ import org.slf4j.LoggerFactory;
 final class GrantWatch implements Watcher<ConfigMap> {
     private static final Logger LOG = LoggerFactory.getLogger(GrantWatch.class);
 
+    private final Predicate<MachineEntry> isListed;
     private final Consumer<Membership> listener;
     private final Map<String, Grant> grants = new TreeMap<>();
     private final Map<String, String> revoked = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    GrantWatch(Consumer<Membership> listener) {
+    /** @param isListed whether a revoked entry is listed as revoked; otherwise it is only left out */
+    GrantWatch(Predicate<MachineEntry> isListed, Consumer<Membership> listener) {
+        this.isListed = isListed;
         this.listener = listener;
     }
 
@@ -74,10 +78,10 @@ final class GrantWatch implements Watcher<ConfigMap> {
     private void add(MachineEntry entry) {
         try {
             entry.grant().ifPresent(grant -> {
-                if (entry.revocation().isPresent()) {
-                    revoked.put(entry.name(), grant.id());
-                } else {
+                if (entry.revocation().isEmpty()) {
                     grants.put(entry.name(), grant);
+                } else if (isListed.test(entry)) {
+                    revoked.put(entry.name(), grant.id());
                 }
             });
         } catch (StateMeshException e) {

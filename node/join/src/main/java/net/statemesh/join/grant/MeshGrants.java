@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.mesh.membership.GrantSource;
@@ -32,15 +33,23 @@ public final class MeshGrants implements GrantSource {
         return signingKey;
     }
 
+    /**
+     * Members keep the IDs of revoked grants forever, so applicants must not be able to add any. One that leaves or
+     * lapses is only removed, which no replay can undo.
+     */
     @Override
     public AutoCloseable watch(Consumer<Membership> listener) {
-        return watch(store, listener);
+        return watch(store, entry -> entry.isVouched() || entry.isBanned(), listener);
     }
 
     /** Passes on the whole membership after each change, until the result is closed. */
     public static Daemon watch(GrantStore store, Consumer<Membership> listener) {
+        return watch(store, _ -> true, listener);
+    }
+
+    private static Daemon watch(GrantStore store, Predicate<MachineEntry> isListed, Consumer<Membership> listener) {
         return Daemon.start("mesh-grants", Set.of(KubernetesClientException.class), () -> {
-            new GrantWatch(listener).follow(store);
+            new GrantWatch(isListed, listener).follow(store);
             return RELIST_PAUSE;
         });
     }
