@@ -9,12 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.OpenTerms;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.billing.BillingApi;
+import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.output.Console;
 import net.statemesh.client.Amounts;
 import net.statemesh.client.ChainClient;
@@ -32,6 +36,7 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.StepReporter;
 import net.statemesh.launcher.person.Typed;
 import net.statemesh.launcher.power.NamespaceMachine;
+import net.statemesh.payments.contract.Pot;
 import net.statemesh.validator.NetworkFiles;
 import net.statemesh.validator.genesis.NetworkAccess;
 import net.statemesh.validator.genesis.NetworkFile;
@@ -49,6 +54,7 @@ import picocli.CommandLine.Spec;
                 "Any machine that locks a bond can then join on probation, and runs only the pods of projects that allow it. Run the command again to change the terms.",
         mixinStandardHelpOptions = true)
 public final class ZoneOpenCommand implements Callable<Integer> {
+    private static final Duration BILLING_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration PUBLICATION_TIMEOUT = Duration.ofMinutes(2);
 
     private final Session session;
@@ -87,10 +93,12 @@ public final class ZoneOpenCommand implements Callable<Integer> {
                 ChainRecord.in(folder).orElseThrow(ZoneOpening::unsupported).rpc());
         Path target = file == null ? Path.of(zone + ".network.json") : file;
         Console console = session.console();
+        requireHoldback(folder);
         new Cluster(folder.kubeconfig()).administer(client -> {
             ZoneOpening opening = new ZoneOpening(client);
             ZoneSettings settings = opening.requireSupported();
             ChainState.at(chain).requireBonds();
+            opening.requireUpgradedNodes();
             OpenTerms terms = options.over(opening.terms().orElse(OpenTerms.DEFAULT));
             NetworkFiles.write(target, NetworkFile.read(control.network()), access(control, settings));
             opening.store(terms);
@@ -107,6 +115,42 @@ public final class ZoneOpenCommand implements Callable<Integer> {
         console.result("sudo statemesh node join " + zone + " --network "
                 + Typed.quoted(String.valueOf(target.getFileName())) + " --operator-key operator.key");
         return 0;
+    }
+
+    private void requireHoldback(ZoneFolder folder) throws InterruptedException {
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.kubeconfig()));
+                BillingApi billing = BillingApi.find(api).orElse(null)) {
+            if (billing != null) {
+                requireHoldback(
+                        () -> Pot.parse(billing.get("/payments/pot").toString()),
+                        StepReporter.on(session.console()),
+                        BILLING_TIMEOUT);
+            }
+        }
+    }
+
+    /** It waits, because the billing service of a new zone names its pot only after it has reached the chain. */
+    static void requireHoldback(Supplier<Pot> pot, StepReporter steps, Duration timeout) throws InterruptedException {
+        Optional<String> missing = steps.await("billing", timeout, () -> {
+            try {
+                if (pot.get().version() > 1) {
+                    return Optional.empty();
+                }
+            } catch (StateMeshException e) {
+                return Optional.of(e.sentence());
+            }
+            throw new StateMeshException(
+                    ClusterErrors.UPGRADE_REFUSED,
+                    "the zone cannot be opened while billing uses a first-version pot, which cannot hold earnings back.",
+                    "migrate with the key of the pot's owner, and wait one billing period: statemesh settlement migrate --key FILE");
+        });
+        if (missing.isPresent()) {
+            throw new StateMeshException(
+                    ClusterErrors.NOT_READY,
+                    "the version of the zone's pot cannot be checked; nothing was changed.",
+                    List.of(missing.get()),
+                    List.of("statemesh logs billing"));
+        }
     }
 
     /** The control machine of a local zone keeps its files inside the zone folder. */
