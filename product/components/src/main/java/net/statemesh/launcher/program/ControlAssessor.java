@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,15 +28,24 @@ import net.statemesh.metering.zone.ZoneObserver;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.image.ServiceImages;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the assessor in the master's process on each control machine. It uses the master's cache, and has no watches. */
 final class ControlAssessor {
     static final ZoneIdentity IDENTITY =
             ZoneIdentity.client("assessor", new Subject(AssessorManifests.GROUP, AssessorManifests.GROUP));
 
+    private static final Logger LOG = LoggerFactory.getLogger(ControlAssessor.class);
+
     private ControlAssessor() {}
 
     static void start(Parts parts, ControlMachine machine, Master master, ServiceImages images, ZoneObserver observer) {
+        // Installing a package restarts the master. The upgrade issues this certificate later, and restarts it again.
+        if (Files.notExists(machine.folder().certificate(IDENTITY.name()))) {
+            LOG.warn("event=assessor-not-started cause=\"it has no certificate; run statemesh zone upgrade\"");
+            return;
+        }
         KubernetesClient client = parts.keep(
                 RoleClient.of(ControlMachine.LOCAL_API, machine.folder().pki(), IDENTITY.name()));
         Assessor assessor = parts.keep(new Assessor(
