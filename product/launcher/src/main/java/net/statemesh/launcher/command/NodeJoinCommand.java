@@ -91,6 +91,9 @@ public final class NodeJoinCommand implements Callable<Integer> {
             description = "File with the operator's private key as 64 hexadecimal digits (default: create a new key).")
     private @Nullable Path operatorKey;
 
+    @Mixin
+    private final OwnerKeyOption ownerKey = new OwnerKeyOption();
+
     @Option(names = "--dry-run", description = "Run the checks and change nothing.")
     private boolean dryRun;
 
@@ -129,7 +132,8 @@ public final class NodeJoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (network == null) {
-            InapplicableOptions.reject(command, "a join without --network FILE", "--region", "--rpc");
+            InapplicableOptions.reject(
+                    command, "a join without --network FILE", "--region", "--rpc", "--owner-key", "--password-file");
         }
         if (zone.isEmpty() == region.isEmpty()) {
             throw new StateMeshException(
@@ -161,7 +165,13 @@ public final class NodeJoinCommand implements Callable<Integer> {
     private int apply(Path file) throws IOException, InterruptedException {
         InapplicableOptions.reject(command, "an open zone, which assigns the address", "--address");
         OpenJoin.Request request = new OpenJoin.Request(
-                zone, region, name == null ? "" : name, file.toAbsolutePath(), Optional.ofNullable(rpc), dryRun);
+                zone,
+                region,
+                name == null ? "" : name,
+                file.toAbsolutePath(),
+                Optional.ofNullable(rpc),
+                ownerKey.unlock(session, command),
+                dryRun);
         session.console()
                 .progress(zone.isEmpty() ? "Joining a zone of the region " + region : "Joining the zone " + zone);
         OpenJoin.Outcome outcome = new OpenJoin(

@@ -42,6 +42,9 @@ public final class NodeLeaveCommand implements Callable<Integer> {
     private @Nullable String rpc;
 
     @Mixin
+    private final OwnerKeyOption ownerKey = new OwnerKeyOption();
+
+    @Mixin
     private final Confirmation confirmation = new Confirmation();
 
     @Mixin
@@ -68,6 +71,9 @@ public final class NodeLeaveCommand implements Callable<Integer> {
             return 0;
         }
         RootOnly.require(session, command, "only root can stop the services of a node.");
+        BondReturn bonds =
+                new BondReturn(timeout.chain(session), ownerKey.unlock(session, command), timeout.steps(session));
+        bonds.check();
         if (found.isPresent()) {
             Membership membership = found.get();
             if (BondReturn.isDue() && hasFailedLastChallenge()) {
@@ -83,7 +89,7 @@ public final class NodeLeaveCommand implements Callable<Integer> {
             }
             new Leave(membership, timeout.steps(session), force).run();
         }
-        new BondReturn(timeout.chain(session), timeout.steps(session)).run(Optional.ofNullable(rpc), force);
+        bonds.run(Optional.ofNullable(rpc), force);
         return 0;
     }
 }

@@ -108,12 +108,24 @@ class NodeBondTest {
                 .contains(new Bond(payer.address(), Word.of(BOND_WEI), Optional.empty()));
 
         register(chain, RegistryCalls.revoke(ZONE, nodeKey.address()));
-        assertThat(bond.release(nodeKey.address(), TIMEOUT)).isTrue();
+        leaveWithoutAndWithTheOwnerKey(chain);
         assertThat(bond.release(nodeKey.address(), TIMEOUT)).isTrue();
         assertThat(ChainState.at(chain).balanceWei(ContractsV3.BONDS.address())).isZero();
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .contains("its notice period ends at")
                 .containsOnlyOnce("10 MESH is returned to " + payer.address());
+    }
+
+    private void leaveWithoutAndWithTheOwnerKey(ChainClient chain) throws InterruptedException {
+        BondRecord record = new BondRecord(
+                ZONE, nodeKey.address().toString(), payer.address().toString(), "");
+        BondReturn leave = new BondReturn(null, Optional.empty(), steps);
+
+        assertThat(leave.release(record, Optional.empty(), chain)).isFalse();
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .contains("use the key of " + payer.address(), "sudo statemesh node leave --owner-key FILE");
+        assertThat(leave.release(record, Optional.of(payer), chain)).isTrue();
+        assertThat(leave.release(record, Optional.empty(), chain)).isTrue();
     }
 
     private void register(ChainClient chain, Bytes... calls) {

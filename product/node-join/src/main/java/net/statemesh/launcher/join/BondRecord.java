@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.join.EnrollmentErrors;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.machine.Json;
 
@@ -34,6 +36,23 @@ record BondRecord(String zone, String nodeKey, String payer, String rpc) {
                     .sorted()
                     .toList();
         }
+    }
+
+    /** Fails unless the key has paid one of the bonds. */
+    static void requirePayer(List<BondRecord> bonds, SigningKey ownerKey) {
+        if (bonds.stream().noneMatch(bond -> bond.isPaidBy(ownerKey))) {
+            throw EnrollmentErrors.error(
+                    JoinErrors.JOINED_OTHERWISE,
+                    "the account " + ownerKey.address()
+                            + " of --owner-key has paid no bond for this machine; nothing was changed.",
+                    bonds.isEmpty()
+                            ? "leave out --owner-key"
+                            : "use the key of " + bonds.getFirst().payer());
+        }
+    }
+
+    boolean isPaidBy(SigningKey key) {
+        return payer.equalsIgnoreCase(key.address().toString());
     }
 
     /** The copy of the network file. */

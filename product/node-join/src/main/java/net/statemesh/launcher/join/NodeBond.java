@@ -36,7 +36,7 @@ record NodeBond(ChainClient chain, String zone, SigningKey payer, Steps steps) {
             throw EnrollmentErrors.error(
                     JoinErrors.JOINED_OTHERWISE,
                     "the account " + bond.get().payer() + " has already paid this machine's bond in " + zone + ".",
-                    "use its key with --operator-key, or return the bond first: statemesh node leave");
+                    "use its key with --owner-key or --operator-key as before, or return the bond first: statemesh node leave");
         }
         return wantedWei
                 .subtract(bond.map(each -> each.amountWei().toBigInteger()).orElse(BigInteger.ZERO))
@@ -87,7 +87,7 @@ record NodeBond(ChainClient chain, String zone, SigningKey payer, Steps steps) {
         }
         String later = "its notice period ends at "
                 + bond.get().returnableAt().map(Instant::toString).orElse("a later block")
-                + "; from then on, this also returns it: statemesh node leave";
+                + "; from then on, this also returns it: statemesh node leave (with --owner-key, if the join had it)";
         if (!bond.get().isReturnable(state.time().plus(MAX_WAIT))
                 || !steps.endsWithin(STEP, MAX_WAIT, () -> Optional.of(later).filter(_ -> isHeld(nodeKey)))) {
             steps.warn(STEP, later);
@@ -96,6 +96,10 @@ record NodeBond(ChainClient chain, String zone, SigningKey payer, Steps steps) {
         send(BondCalls.withdraw(zone, nodeKey), BigInteger.ZERO);
         steps.done(STEP, Amounts.text(bond.get().amountWei().toBigInteger()) + " is returned to " + payer.address());
         return true;
+    }
+
+    static String leaveCommand(boolean needsOwnerKey) {
+        return "statemesh node leave" + (needsOwnerKey ? " --owner-key FILE" : "");
     }
 
     static String recoveryCommand(String zone, String nodeKey) {

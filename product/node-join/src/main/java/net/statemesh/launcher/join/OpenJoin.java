@@ -42,17 +42,21 @@ public final class OpenJoin {
 
     private static final Duration APPLY_INTERVAL = Duration.ofSeconds(4);
 
-    /** 0.1 MESH pays for the bond's transactions, and for the proofs before the first reward. */
-    private static final BigInteger GAS_RESERVE_WEI = BigInteger.TEN.pow(17);
-
     /**
      * What the operator asks for.
      *
      * @param zone empty for the nearest zone of {@code region}
      * @param name empty for a name that is derived from the node key
+     * @param ownerKey empty if the operator key pays the bond
      */
     public record Request(
-            String zone, String region, String name, Path network, Optional<String> rpc, boolean dryRun) {}
+            String zone,
+            String region,
+            String name,
+            Path network,
+            Optional<String> rpc,
+            Optional<SigningKey> ownerKey,
+            boolean dryRun) {}
 
     /** The chosen zone, and the node unless this was a dry run or the operator declined. */
     public record Outcome(String zone, Optional<Join.Joined> joined) {}
@@ -108,13 +112,17 @@ public final class OpenJoin {
                                 "use that invitation, or leave first: statemesh node leave"));
                 Optional<NodeFolder.State> state = folder.state();
                 if (state.isPresent()) {
+                    request.ownerKey().ifPresent(key -> BondRecord.requirePayer(List.of(bond), key));
                     return resume(state.get(), bond);
                 }
             }
-            Optional<SigningKey> payer =
+            Optional<SigningKey> operator =
                     options.operatorKey().map(KeyFile::read).or(TowerKeys::operator);
+            Optional<SigningKey> payer = request.ownerKey().or(() -> operator);
             return chain.use(
-                    request.network(), request.rpc(), node -> apply(node, find(node, zone, name, payer), name, payer));
+                    request.network(),
+                    request.rpc(),
+                    node -> apply(node, find(node, zone, name, payer), name, operator));
         }
     }
 
@@ -157,16 +165,13 @@ public final class OpenJoin {
             throws IOException, InterruptedException {
         EnrollmentChecks.requireUnused(zone.terms().zone());
         Allocatable offer = showOffer(node, zone);
-        SigningKey payer = key.orElseThrow(() -> EnrollmentErrors.error(
-                JoinErrors.NO_FUNDS,
-                "no key was given to pay the bond; nothing was changed.",
-                "add --operator-key FILE",
-                "to create a key, which you must then fund: statemesh chain keys new FILE"));
+        JoinAccounts accounts = JoinAccounts.of(key, request.ownerKey());
+        SigningKey payer = accounts.payer();
         new TowerSeat(zone.name(), name.isEmpty() ? "unnamed" : name, List.of(node.url()), steps, Unit.TOWER)
                 .check(key);
         NodeBond bond = new NodeBond(node, zone.name(), payer, steps);
         BigInteger bondWei = zone.terms().terms().bondWei();
-        requireFunds(bond, bondWei);
+        requireFunds(accounts, bond, bondWei);
         if (request.dryRun()
                 || !confirmation.test(
                         "Join " + zone.name() + " on these terms, with a bond of " + Amounts.text(bondWei) + "?")) {
@@ -216,21 +221,12 @@ public final class OpenJoin {
         return offer.size();
     }
 
-    private static void requireFunds(NodeBond bond, BigInteger bondWei) {
+    private static void requireFunds(JoinAccounts accounts, NodeBond bond, BigInteger bondWei) {
         ChainState chain = ChainState.at(bond.chain());
         BigInteger missing = TowerKeys.nodeAddress()
                 .map(key -> bond.missingWei(chain, Address.ofHex(key), bondWei))
                 .orElse(bondWei);
-        BigInteger needed =
-                Operator.neededWei(chain).add(missing.signum() > 0 ? missing.add(GAS_RESERVE_WEI) : missing);
-        BigInteger balance = chain.balanceWei(bond.payer().address());
-        if (balance.compareTo(needed) < 0) {
-            throw EnrollmentErrors.error(
-                    JoinErrors.NO_FUNDS,
-                    "the account " + bond.payer().address() + " has " + Amounts.text(balance)
-                            + "; the bond, the tower and gas need " + Amounts.text(needed) + ".",
-                    "send it more than " + Amounts.text(needed.subtract(balance)) + ", then run the command again");
-        }
+        accounts.requireFunds(missing, Operator.neededWei(chain), chain::balanceWei);
     }
 
     private Messages.Invited submit(EnrollmentClient client, Messages.Apply application, SigningKey nodeKey)
@@ -263,7 +259,10 @@ public final class OpenJoin {
     }
 
     private void warnOfBond() {
-        steps.warn("bond", "it stays locked; the same command resumes with it, and 'statemesh node leave' returns it");
+        steps.warn(
+                "bond",
+                "it stays locked; the same command resumes with it, and '"
+                        + NodeBond.leaveCommand(request.ownerKey().isPresent()) + "' returns it");
     }
 
     private static NodeInvitation invitation(ZoneProfile zone, String authorities, Messages.Invited invited) {

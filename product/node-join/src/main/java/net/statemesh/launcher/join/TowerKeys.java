@@ -27,8 +27,8 @@ final class TowerKeys {
     }
 
     /** Returns the key of the present operator or of an earlier one. */
-    static SigningKey of(Address account) {
-        return operator().filter(key -> key.address().equals(account)).orElseGet(() -> KeyFile.read(aside(account)));
+    static Optional<SigningKey> of(Address account) {
+        return operator().filter(key -> key.address().equals(account)).or(() -> read(aside(account)));
     }
 
     static Optional<String> nodeAddress() {
