@@ -8,7 +8,7 @@ import net.statemesh.api.node.NodeStanding.Capacity;
  *
  * @param proved at most what was asked
  * @param slowness the share of the asked CPU that was missing, from 0 to 1
- * @param message sentences for the operator, which contain no text from the prover
+ * @param message why the challenge ended early, or empty; it contains no text from the prover
  */
 public record Measurement(Outcome outcome, Capacity proved, double slowness, String message) {
     /** Says whether a measurement is evidence about the node. */

@@ -97,17 +97,8 @@ final class VerifierSession {
         }
         Capacity asked = target.asked();
         Capacity proved = new Capacity(cpu.provedMillis(), memory.provedBytes(), disk.provedBytes(), bitsPerSecond);
-        String message = shortfall(proved.cpuMillis(), asked.cpuMillis(), "millicores")
-                + shortfall(proved.memoryBytes() >> 20, asked.memoryBytes() >> 20, "MiB of memory")
-                + shortfall(proved.diskBytes() >> 20, asked.diskBytes() >> 20, "MiB of disk")
-                + shortfall(proved.bitsPerSecond() / 1000, asked.bitsPerSecond() / 1000, "kbit/s")
-                + failure;
         double slowness = (double) (asked.cpuMillis() - proved.cpuMillis()) / Math.max(1, asked.cpuMillis());
         return new Measurement(
-                outcome, proved, slowness, message.isEmpty() ? "The node proved all that was asked." : message.strip());
-    }
-
-    private static String shortfall(long proved, long asked, String unit) {
-        return proved < asked ? "The node proved " + proved + " of " + asked + " " + unit + ". " : "";
+                outcome, proved, slowness, failure);
     }
 }

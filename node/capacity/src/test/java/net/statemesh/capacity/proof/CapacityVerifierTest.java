@@ -100,7 +100,7 @@ class CapacityVerifierTest {
 
         assertThat(result.proved()).isEqualTo(CPU);
         assertThat(result.message())
-                .startsWith("The node proved 0 of 8 MiB of disk. The prover did not fill more disk");
+                .startsWith("The prover did not fill more disk");
     }
 
     @Test
