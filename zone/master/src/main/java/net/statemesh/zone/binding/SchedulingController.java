@@ -130,10 +130,10 @@ public final class SchedulingController implements AutoCloseable {
         });
     }
 
-    /** Polls the load of the nodes in a zone that has been opened, until the result is closed. */
+    /** Polls the load of the nodes in a zone with control machines, until the result is closed. */
     public Daemon followLoads(KubernetesClient client) {
         return Daemon.start("node-loads", Set.of(), () -> {
-            if (cache.wasOpened()) {
+            if (cache.isDedicatedCluster()) {
                 Map<String, Double> loads = NodeLoads.read(client, cache);
                 locked(() -> core.reportLoads(loads));
             }
