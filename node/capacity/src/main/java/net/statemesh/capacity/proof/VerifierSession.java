@@ -98,7 +98,6 @@ final class VerifierSession {
         Capacity asked = target.asked();
         Capacity proved = new Capacity(cpu.provedMillis(), memory.provedBytes(), disk.provedBytes(), bitsPerSecond);
         double slowness = (double) (asked.cpuMillis() - proved.cpuMillis()) / Math.max(1, asked.cpuMillis());
-        return new Measurement(
-                outcome, proved, slowness, failure);
+        return new Measurement(outcome, proved, slowness, failure);
     }
 }

@@ -99,8 +99,7 @@ class CapacityVerifierTest {
                 measure(prover(new Capacity(500, 0, 8 * MIB, 0), _ -> new DiskStore(folder, Long.MAX_VALUE)));
 
         assertThat(result.proved()).isEqualTo(CPU);
-        assertThat(result.message())
-                .startsWith("The prover did not fill more disk");
+        assertThat(result.message()).startsWith("The prover did not fill more disk");
     }
 
     @Test

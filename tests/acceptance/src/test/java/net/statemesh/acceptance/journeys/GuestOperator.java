@@ -18,6 +18,8 @@ import net.statemesh.acceptance.Shell;
  * @param account the address of the key
  */
 record GuestOperator(Setup setup, String name, String address, String account) {
+    private static final String API = "https://127.0.0.1:6443";
+
     static GuestOperator boot(Setup setup, int number) throws IOException {
         String name = "guest-" + number;
         String address = setup.admin().ok("dev", "node", "add", name).strip();
@@ -64,17 +66,30 @@ record GuestOperator(Setup setup, String name, String address, String account) {
 
     /** Runs kubectl with the node's credentials. */
     Shell.Result kubectl(String... arguments) {
-        String namespace = "/run/netns/sm-" + setup.file("zone.json").path("network") + "-" + name;
-        Path files = setup.zone().folder().resolve("nodes/" + name + "/etc/statemesh/node");
-        List<String> command = List.of(
-                "--net=" + namespace,
-                "kubectl",
-                "--kubeconfig=/dev/null",
-                "--server=https://127.0.0.1:6443",
-                "--certificate-authority=" + files.resolve("ca.crt"),
-                "--client-certificate=" + files.resolve("client.crt"),
-                "--client-key=" + files.resolve("tls.key"));
-        return setup.admin().run("nsenter", Journey.words(command, arguments));
+        return withCredentials(
+                "kubectl --kubeconfig=/dev/null --server=" + API
+                        + " --certificate-authority=ca.crt --client-certificate=client.crt --client-key=tls.key",
+                arguments);
+    }
+
+    /** Sends a merge patch with the node's credentials. Unlike kubectl, it does not read the object first. */
+    Shell.Result patch(String path, String json) {
+        return withCredentials(
+                "curl -sS --fail-with-body --cacert ca.crt --cert client.crt --key tls.key -X PATCH -H Content-Type:application/merge-patch+json",
+                "--data",
+                json,
+                API + path);
+    }
+
+    private Shell.Result withCredentials(String command, String... arguments) {
+        List<String> prefix = List.of(
+                "--net=/run/netns/sm-" + setup.file("zone.json").path("network") + "-" + name,
+                "--wd=" + setup.zone().folder().resolve("nodes/" + name + "/etc/statemesh/node"),
+                "sh",
+                "-c",
+                command + " \"$@\"",
+                "sh");
+        return setup.admin().run("nsenter", Journey.words(prefix, arguments));
     }
 
     JsonNode reputation() {

@@ -18,7 +18,7 @@ import net.statemesh.acceptance.Wan;
  * bond back. The administrator only opens the zone beforehand.
  */
 final class OpenJourney extends Journey implements Journey.WithFinish {
-    static final String SMALL_OFFER = "--cpu=250m --memory=384Mi";
+    private static final String SMALL_OFFER = "--cpu=250m --memory=384Mi";
     private static final BigInteger MESH = BigInteger.TEN.pow(18);
     private static final int BOND_MESH = 40;
 
@@ -33,14 +33,12 @@ final class OpenJourney extends Journey implements Journey.WithFinish {
 
     @Override
     void perform() throws IOException, InterruptedException {
-        assertThat(owner().statemesh("zone", "close").exitCode()).isEqualTo(4);
         wallet = Wallet.create(customer);
         setup.fund("wallet", "send", wallet.address(), "20");
         wallet.sign("wallet", "deposit", "20");
         eventually(() -> assertThat(balance("availableMicros")).isPositive());
         wallet.sign("bill", "link");
         deployPage("shop", "served by a stranger");
-        assertThat(owner().ok("apps", "explain", "shop")).contains("Reputation", "MeasuredLoad");
     }
 
     @Override
@@ -53,6 +51,7 @@ final class OpenJourney extends Journey implements Journey.WithFinish {
     @Override
     public void finish() throws IOException, InterruptedException {
         open(CORE_SPEED, "1m");
+        assertThat(owner().statemesh("zone", "close").exitCode()).isEqualTo(4);
         GuestOperator guest = GuestOperator.boot(setup, 1);
         try (Wan wan = new Wan(setup.zone())) {
             wan.connectBehindNat(guest.name(), guest.address());
@@ -106,10 +105,11 @@ final class OpenJourney extends Journey implements Journey.WithFinish {
         assertThat(meshOf(guest)).isLessThan(funds.subtract(bond));
 
         awaitReplicas(cautious.actor(), "shop", 1);
-        new UnvouchedAccess(guest::kubectl, guest.name(), cautious.name()).assertConfined();
+        new UnvouchedAccess(guest, cautious.name()).assertConfined();
         guest.awaitPromotion();
         awaitServedBy(guest);
         assertUntouched(cautious, guest);
+        assertThat(owner().ok("apps", "explain", "shop")).contains("Reputation", "MeasuredLoad");
         guest.awaitEarnings("claimableMicros");
         assertThat(balance("spentMicros")).isPositive();
         assertThat(guest.rewardsWei()).isPositive();

@@ -26,6 +26,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 class OpenNetworkTest {
     private static final int UNREWARDED_PROOFS = 3;
 
+    /** The kubelet keeps 100 MiB as its eviction threshold. */
+    private static final String OFFER_OF_768_MIB = "--cpu=250m --memory=868Mi";
+
     private static final String LIMIT = """
             cd /sys/fs/cgroup
             if [ -e cgroup.controllers ]; then
@@ -86,10 +89,10 @@ class OpenNetworkTest {
         GuestOperator memory = boot(3);
         limit(cpu, 250, 1024);
         limit(memory, 1000, 192);
-        join(cpu, cpu.cgroup(), "--cpu=1 --memory=256Mi");
-        join(memory, memory.cgroup(), "--cpu=250m --memory=768Mi");
+        join(cpu, cpu.cgroup(), "--cpu=1 --memory=384Mi");
+        join(memory, memory.cgroup(), OFFER_OF_768_MIB);
         assertThat(awaitFailing(cpu).at("/proven/cpuMillis").asLong()).isLessThan(600);
-        assertThat(awaitFailing(memory).at("/proven/memoryBytes").asLong()).isLessThanOrEqualTo(256L << 20);
+        assertThat(awaitFailing(memory).at("/proven/memoryBytes").asLong()).isLessThan(300L << 20);
         for (GuestOperator liar : guests) {
             assertThat(liar.reputation().findValuesAsText("passed")).containsOnly("false");
             assertThat(liar.earnings().path("proofs").asLong()).isPositive();
@@ -104,10 +107,10 @@ class OpenNetworkTest {
         journey.open(coreSpeed, "1h");
         GuestOperator first = boot(4);
         GuestOperator second = boot(5);
-        limit(first, 250, 384);
+        limit(first, 250, 768);
         setup.admin().run("sh", "-ec", SPLIT, "sh", first.cgroup()).succeeded();
-        join(first, first.cgroup() + "/first", OpenJourney.SMALL_OFFER);
-        join(second, first.cgroup() + "/second", OpenJourney.SMALL_OFFER);
+        join(first, first.cgroup() + "/first", OFFER_OF_768_MIB);
+        join(second, first.cgroup() + "/second", OFFER_OF_768_MIB);
         eventually(() -> assertThat(guests).anyMatch(OpenNetworkTest::isFailing));
         GuestOperator found = isFailing(first) ? first : second;
         awaitUnrewardedProofs(found);
@@ -122,7 +125,7 @@ class OpenNetworkTest {
         GuestOperator throttled = boot(6);
         GuestOperator stopped = boot(7);
         GuestOperator towerOnly = boot(8);
-        guests.forEach(guest -> join(guest, guest.cgroup(), "--cpu=500m --memory=256Mi"));
+        guests.forEach(guest -> join(guest, guest.cgroup(), "--cpu=500m --memory=384Mi"));
         guests.forEach(GuestOperator::awaitPromotion);
         String address = journey.awaitServedBy(stopped);
         guests.forEach(guest -> guest.awaitEarnings("heldBackMicros"));

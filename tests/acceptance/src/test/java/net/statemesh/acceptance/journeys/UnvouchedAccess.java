@@ -5,21 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.function.Function;
 import net.statemesh.acceptance.Shell;
 
 /**
  * Checks what the API server allows an unvouched node. It changes nothing.
  *
- * @param kubectl runs kubectl with the node's credentials
  * @param project has an application, a Secret and a volume, and no pod on the node
  */
-record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, String project) {
+record UnvouchedAccess(GuestOperator guest, String project) {
     private static final String OWN_API = "/apis/statemesh.net/v1alpha1";
 
     void assertConfined() {
         assertThat(run("auth", "whoami", "-o", "json").succeeded())
-                .contains("system:node:" + node, "statemesh:unvouched");
+                .contains("system:node:" + guest.name(), "statemesh:unvouched");
         assertNetworkIsReadable();
         assertProjectIsHidden();
         assertZoneIsHidden();
@@ -34,8 +32,9 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
                 "/apis/networking.k8s.io/v1" + namespace + "/networkpolicies")) {
             assertThat(get(path).json().path("items")).as(path).isNotEmpty();
         }
-        get("/api/v1" + namespace).succeeded();
-        get("/api/v1/namespaces/statemesh-system/secrets/health-" + node).succeeded();
+        assertThat(get("/api/v1/namespaces").succeeded()).contains(project);
+        get("/api/v1/namespaces/statemesh-system/secrets/health-" + guest.name())
+                .succeeded();
     }
 
     private void assertProjectIsHidden() {
@@ -69,7 +68,7 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
                         .as("%s of %s", field, name)
                         .isEmpty();
             }
-            if (!name.equals(node)) {
+            if (!name.equals(guest.name())) {
                 assertForbidden("/api/v1/namespaces/statemesh-system/secrets/health-" + name);
                 assertForbidden("/api/v1/nodes/" + name + "/proxy/pods");
             }
@@ -77,7 +76,7 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
     }
 
     private void assertTrustIsFixed() {
-        for (String subresource : List.of("", "status")) {
+        for (String subresource : List.of("", "/status")) {
             for (String label : List.of(
                     "'statemesh.net/trust':'vouched'",
                     "'statemesh.net/trust':null",
@@ -93,14 +92,8 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
     }
 
     private Shell.Result patch(String subresource, String json) {
-        return run(
-                "patch",
-                "node",
-                node,
-                "--subresource=" + subresource,
-                "--dry-run=server",
-                "--type=merge",
-                "--patch=" + json.replace('\'', '"'));
+        String path = "/api/v1/nodes/" + guest.name() + subresource + "?dryRun=All";
+        return guest.patch(path, json.replace('\'', '"'));
     }
 
     private void assertForbidden(String path) {
@@ -109,7 +102,7 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
 
     private static void assertDenied(Shell.Result result, String reason) {
         assertThat(result.exitCode()).as(result.all()).isNotZero();
-        assertThat(result.err()).contains(reason);
+        assertThat(result.out()).contains(reason);
     }
 
     private Shell.Result get(String path) {
@@ -117,6 +110,6 @@ record UnvouchedAccess(Function<String[], Shell.Result> kubectl, String node, St
     }
 
     private Shell.Result run(String... arguments) {
-        return kubectl.apply(arguments);
+        return guest.kubectl(arguments);
     }
 }
