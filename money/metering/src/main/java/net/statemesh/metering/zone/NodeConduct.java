@@ -41,8 +41,7 @@ public record NodeConduct(
         if (standing.failing()) {
             return Optional.of(Finding.Kind.FAILING);
         }
-        boolean passed = standing.challenges().isEmpty()
-                || standing.challenges().getLast().passed();
+        boolean passed = !standing.failedLatestChallenge();
         return Optional.of(passed ? Finding.Kind.PASSING : Finding.Kind.DOUBTED);
     }
 }

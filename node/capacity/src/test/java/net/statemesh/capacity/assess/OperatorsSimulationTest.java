@@ -112,7 +112,7 @@ class OperatorsSimulationTest {
             boolean isUp = cheat != Cheat.TOWER_WITHOUT_NODE;
             coreHours += cheat.cost * OFFER.cpuMillis() / 1000;
             if (isUp && !node.standing().failing() && node.standing().proven().cpuMillis() > 0) {
-                paid += TOWER_REWARD;
+                paid += node.standing().failedLatestChallenge() ? 0 : TOWER_REWARD;
                 held.add(new Earning(end - HOUR, node.standing().proven().cpuMillis() / 1000.0));
             }
             while (isUp && nextChallenge < hour + 1) {

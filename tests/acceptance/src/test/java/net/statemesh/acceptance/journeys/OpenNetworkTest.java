@@ -34,6 +34,8 @@ class OpenNetworkTest {
             if [ -e cgroup.controllers ]; then
               echo "${2}00 100000" > .$1/cpu.max; echo ${3}M > .$1/memory.max
             else
+              # In cgroup v1, a quota cannot be below that of a child. Challenge pods come and go, and have none.
+              for file in $(grep -rsvl --include=cpu.cfs_quota_us -e -1 cpu$1); do echo -1 > $file; done
               echo ${2}00 > cpu$1/cpu.cfs_quota_us; echo ${3}M > memory$1/memory.limit_in_bytes
             fi
             """;
@@ -51,11 +53,11 @@ class OpenNetworkTest {
     private final List<GuestOperator> guests = new ArrayList<>();
     private Setup setup;
     private OpenJourney journey;
-    private long coreSpeed;
+    private long hostSpeed;
 
     @BeforeAll
     void start() throws IOException, InterruptedException {
-        coreSpeed = CoreSpeed.measure() * 6 / 10;
+        hostSpeed = CoreSpeed.measure();
         setup = Setup.startOrBorrow("--validators=1", "--nodes=2");
         journey = new OpenJourney(setup.customer(Capability.OPEN).register());
         journey.perform();
@@ -84,7 +86,7 @@ class OpenNetworkTest {
     @Test
     @Order(2)
     void fourfoldLiesAboutCpuAndMemoryEarnNothing() throws IOException {
-        journey.open(coreSpeed, "1h");
+        journey.open(hostSpeed * 6 / 10, "1h");
         GuestOperator cpu = boot(2);
         GuestOperator memory = boot(3);
         limit(cpu, 250, 1024);
@@ -104,14 +106,23 @@ class OpenNetworkTest {
     @Test
     @Order(3)
     void oneMachineEarnsUnderOnlyOneIdentity() throws IOException {
-        journey.open(coreSpeed, "1h");
+        journey.open(hostSpeed, "1h");
         GuestOperator first = boot(4);
         GuestOperator second = boot(5);
-        limit(first, 250, 768);
+        limit(first, 400, 384);
         setup.admin().run("sh", "-ec", SPLIT, "sh", first.cgroup()).succeeded();
-        join(first, first.cgroup() + "/first", OFFER_OF_768_MIB);
-        join(second, first.cgroup() + "/second", OFFER_OF_768_MIB);
+        join(first, first.cgroup() + "/first", "--cpu=400m --memory=384Mi");
+        join(second, first.cgroup() + "/second", "--cpu=400m --memory=384Mi");
         eventually(() -> assertThat(guests).anyMatch(OpenNetworkTest::isFailing));
+        assertThat(guests.stream()
+                        .mapToLong(guest -> guest.reputation()
+                                .findValues("proved")
+                                .getLast()
+                                .path("cpuMillis")
+                                .asLong())
+                        .sum())
+                .as("the CPU that both identities have proved together")
+                .isBetween(1L, 600L);
         GuestOperator found = isFailing(first) ? first : second;
         awaitUnrewardedProofs(found);
         assertUnpaid(found);
@@ -121,7 +132,7 @@ class OpenNetworkTest {
     @Order(4)
     void nodesThatStopServingRepayTheirCustomerAndLoseTheirRewards() throws IOException {
         // Three more nodes on this host have less than their share of a real core.
-        journey.open(coreSpeed / 2, "1h");
+        journey.open(hostSpeed * 3 / 10, "1h");
         GuestOperator throttled = boot(6);
         GuestOperator stopped = boot(7);
         GuestOperator towerOnly = boot(8);

@@ -89,6 +89,10 @@ public record NodeStanding(
         return !standing.failing() && standing.proven.cpuMillis > 0;
     }
 
+    public boolean failedLatestChallenge() {
+        return !challenges.isEmpty() && !challenges.getLast().passed();
+    }
+
     public boolean failing() {
         return !failure.isEmpty();
     }

@@ -28,10 +28,18 @@ public record ServingNodes(Set<String> vouched, Set<String> unvouched) {
         Set<String> unvouched = new HashSet<>();
         for (Node node : nodes) {
             String key = ObjectMetadata.labels(node).getOrDefault(Labels.NODE_KEY, "");
-            if (KEY.matcher(key).matches() && NodeLife.of(node) == NodeLife.READY && NodeStanding.serves(node)) {
+            if (KEY.matcher(key).matches() && isRewarded(node)) {
                 (TrustTier.of(node) == TrustTier.VOUCHED ? vouched : unvouched).add(key);
             }
         }
         return new ServingNodes(vouched, unvouched);
+    }
+
+    /** Rewards cannot be taken back, so they stop at the first failure. Identities that pass in turn then earn only once. */
+    private static boolean isRewarded(Node node) {
+        return NodeLife.of(node) == NodeLife.READY
+                && NodeStanding.serves(node)
+                && (TrustTier.of(node) == TrustTier.VOUCHED
+                        || !NodeStanding.of(node).failedLatestChallenge());
     }
 }
