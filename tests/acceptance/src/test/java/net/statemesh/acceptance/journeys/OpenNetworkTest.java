@@ -132,7 +132,7 @@ class OpenNetworkTest {
     @Order(4)
     void nodesThatStopServingRepayTheirCustomerAndLoseTheirRewards() throws IOException {
         // Three more nodes on this host have less than their share of a real core.
-        journey.open(hostSpeed * 3 / 10, "1h");
+        journey.open(hostSpeed * 45 / 100, "1h");
         GuestOperator throttled = boot(6);
         GuestOperator stopped = boot(7);
         GuestOperator towerOnly = boot(8);
@@ -142,7 +142,7 @@ class OpenNetworkTest {
         guests.forEach(guest -> guest.awaitEarnings("heldBackMicros"));
         assertThat(towerOnly.rewardsWei()).isPositive();
 
-        limit(throttled, 60, 1024);
+        limit(throttled, 100, 1024);
         // The kubelet goes on reporting this pod as running.
         stopped.run("ip link set $(ip -o route get " + address + " | sed 's/.* dev \\([^ ]*\\).*/\\1/') down")
                 .succeeded();
