@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.NodeStanding;
 import net.statemesh.capacity.assess.Challenge.End;
 import net.statemesh.capacity.assess.Challenge.Report;
@@ -69,8 +70,16 @@ final class ChallengePods {
                             challenge.asked()));
         }
 
+        boolean isDown(ZoneView zone) {
+            return zone.nodes().stream()
+                    .noneMatch(node -> node.getMetadata().getName().equals(challenge.name())
+                            && NodeLife.of(node) == NodeLife.READY);
+        }
+
+        /** Related nodes do not wait for one that has gone down. */
         boolean isPending(ZoneView zone) {
             return target(zone).isEmpty()
+                    && !isDown(zone)
                     && pod(zone).filter(StatusConditions::isFinished).isEmpty();
         }
     }
@@ -151,6 +160,8 @@ final class ChallengePods {
             if (target.isPresent()) {
                 names.add(name);
                 targets.add(target.get());
+            } else if (each.isDown(zone)) {
+                reports.put(name, Report.without(End.EXCUSED, "The node was not ready."));
             } else if (hadImage) {
                 reports.put(
                         name,

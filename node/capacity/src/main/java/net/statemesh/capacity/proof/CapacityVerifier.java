@@ -15,6 +15,8 @@ import net.statemesh.api.node.NodeStanding.Capacity;
 public final class CapacityVerifier {
     public static final int MAX_TARGETS = 64;
 
+    private static final double MIN_CPU_SHARE_FOR_DISK = 0.7;
+
     private final long coreSpeed;
     private final LongSupplier nanoTime;
     private final Duration bandwidthLimit;
@@ -46,11 +48,21 @@ public final class CapacityVerifier {
                     .run(askedFor(sessions, Capacity::bitsPerSecond), nanoTime);
             // Memory stays filled during the disk proof, so that the page cache cannot hold the disk's data.
             measureSpace(Medium.MEMORY, askedFor(sessions, Capacity::memoryBytes));
-            measureSpace(Medium.DISK, askedFor(sessions, Capacity::diskBytes));
+            measureSpace(
+                    Medium.DISK,
+                    askedFor(sessions, Capacity::diskBytes).stream()
+                            .filter(CapacityVerifier::keepsPace)
+                            .toList());
         } finally {
             sessions.forEach(VerifierSession::disconnect);
         }
         return sessions.stream().map(VerifierSession::result).toList();
+    }
+
+    /** A prover that lacks CPU would fill its disk for many minutes, and delay the challenges of all related nodes. */
+    private static boolean keepsPace(VerifierSession session) {
+        return session.cpu.provedMillis()
+                >= MIN_CPU_SHARE_FOR_DISK * session.target.asked().cpuMillis();
     }
 
     private void measureCpu(List<VerifierSession> sessions) throws InterruptedException {

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the assessor with its own permissions against an API server. The kubelets and the verifier are simulated. */
@@ -196,6 +197,24 @@ class AssessorTest {
         assertThat(rounds).isEmpty();
         assertThat(zone.pods).isEmpty();
         assertThat(NodeStanding.of(node("a"))).isEqualTo(NodeStanding.NEW);
+    }
+
+    /** The clock stands still, so a round that waits for the pod would never end. */
+    @Test
+    @Timeout(60)
+    void roundDoesNotWaitForANodeThatHasGoneDown() {
+        status = new PodStatusBuilder().withPhase("Pending").build();
+        turn();
+        administrator
+                .nodes()
+                .withName("a")
+                .editStatus(node -> node.edit()
+                        .withStatus(TestView.node("a", false).getStatus())
+                        .build());
+        rounds.remove().run();
+        turn();
+
+        assertThat(NodeStanding.of(node("a")).challenges()).isEmpty();
     }
 
     @Test

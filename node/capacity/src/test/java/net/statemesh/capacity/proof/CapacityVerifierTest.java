@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import net.statemesh.api.node.NodeStanding.Capacity;
@@ -170,6 +171,19 @@ class CapacityVerifierTest {
         });
 
         assertThat(measure(target).outcome()).isEqualTo(Outcome.VERIFIER_FAILED);
+    }
+
+    @Test
+    void slowProverIsNotAskedToFillItsDisk() throws Exception {
+        CompletableFuture<Integer> nextRequest = new CompletableFuture<>();
+        measure(scripted(new Capacity(500, 0, 8 * MIB, 0), wire -> {
+            Evaluation evaluation = evaluateRequest(wire);
+            now.addAndGet(Duration.ofSeconds(8).toNanos());
+            respond(wire, evaluation.value().a(), evaluation.prove().finish());
+            nextRequest.complete(wire.in.read());
+        }));
+
+        assertThat(nextRequest.get()).as("the end of the connection").isEqualTo(-1);
     }
 
     @Test

@@ -100,7 +100,9 @@ public final class ZoneOpenCommand implements Callable<Integer> {
             ChainState.at(chain).requireBonds();
             opening.requireUpgradedNodes();
             OpenTerms terms = options.over(opening.terms().orElse(OpenTerms.DEFAULT));
-            NetworkFiles.write(target, NetworkFile.read(control.network()), access(control, settings));
+            NetworkAccess access = access(control, settings);
+            NetworkFiles.write(target, NetworkFile.read(control.network()), access);
+            console.done(target + " leads operators to the chain at " + String.join(", ", access.rpc()));
             opening.store(terms);
             console.done(
                     zone + " accepts up to " + terms.maxNodes() + " machines (" + terms.maxPerOwner() + " per owner, "

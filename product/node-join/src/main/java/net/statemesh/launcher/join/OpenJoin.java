@@ -131,6 +131,10 @@ public final class OpenJoin {
         Allocatable offer =
                 options.limit().equals(Allocatable.LARGEST) ? state.grant().allocatable() : options.limit();
         if (request.dryRun()) {
+            steps.note(
+                    "zone",
+                    "this machine is already the node " + state.grant().name() + " of " + bond.zone()
+                            + ", so the network file is not read");
             return new Application(bond.zone(), offer, Optional.empty());
         }
         Messages.Invited invited = folder.client(state.zone())
@@ -218,6 +222,21 @@ public final class OpenJoin {
                         / hardware.cores());
         TowerViews towers = ChainState.at(node).towers();
         offer.describe(towers.clock().rewardWei().toBigInteger(), towers.rules().slotSeconds(), steps::note);
+        Allocatable asked = options.limit();
+        if (asked.cpuMillis() < Allocatable.LARGEST.cpuMillis()
+                && asked.cpuMillis() > offer.size().cpuMillis()) {
+            steps.warn(
+                    "offer",
+                    "--cpu exceeds the machine or the zone's limit, so the offer is "
+                            + offer.size().cpuMillis() + "m");
+        }
+        if (asked.memoryBytes() < Allocatable.LARGEST.memoryBytes()
+                && asked.memoryBytes() > offer.size().memoryBytes()) {
+            steps.warn(
+                    "offer",
+                    "--memory exceeds the machine or the zone's limit, so the offer is "
+                            + (offer.size().memoryBytes() >> 20) + " MiB");
+        }
         return offer.size();
     }
 

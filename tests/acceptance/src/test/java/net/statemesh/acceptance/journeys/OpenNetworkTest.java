@@ -153,8 +153,9 @@ class OpenNetworkTest {
         assertThat(awaitFailing(stopped).path("failure").asText()).contains("reports pods as running");
         awaitUnrewardedProofs(stopped);
         awaitUnrewardedProofs(towerOnly);
+        setup.powerOff(towerOnly.name());
         towerOnly.awaitEarnings("creditedMicros");
-        towerOnly.run("statemesh host start").succeeded();
+        setup.zone().startNode(towerOnly.name());
         assertThat(awaitFailing(throttled).at("/proven/cpuMillis").asLong()).isLessThan(350);
         for (GuestOperator cheat : List.of(throttled, stopped)) {
             cheat.awaitEarnings("withheldMicros");
