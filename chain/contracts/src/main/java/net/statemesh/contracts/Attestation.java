@@ -30,6 +30,6 @@ public record Attestation(long expirySlot, Set<Address> serving) {
         return serving.contains(nodeKey)
                 ? Optional.empty()
                 : Optional.of(
-                        "the zone reports that its node is missing, is not ready, or lacks proven capacity or a bond");
+                        "the zone reports that its node is missing, is not ready, or lacks proven capacity or a bond; see 'statemesh node reputation'");
     }
 }

@@ -120,8 +120,17 @@ public record OperatorMachine(Path settings, Path towerFolder) {
 
     /** Reads this machine's own Node. Only root can do this. */
     public NodeReputation reputation() {
-        try (ApiClient api = api()) {
+        ApiClient api = api();
+        try (api) {
             return NodeReputation.of(node(api));
+        } catch (StateMeshException e) {
+            throw new StateMeshException(
+                    e.code(),
+                    "This node cannot query its zone. It is disconnected, or the zone has revoked it.",
+                    List.of(e.sentence()),
+                    List.of(
+                            "statemesh mesh status",
+                            "repeat 'statemesh node join', which shows the reason of a revocation"));
         }
     }
 

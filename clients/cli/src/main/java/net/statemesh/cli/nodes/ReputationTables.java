@@ -9,6 +9,7 @@ import java.util.Optional;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.node.NodeReputation;
 import net.statemesh.api.node.NodeStanding;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.Sizes;
@@ -44,10 +45,23 @@ final class ReputationTables {
         return node.tier() + (node.failing() ? ",failing" : "");
     }
 
+    /** Says why a node earns nothing, or not in full. */
     static Optional<String> failure(NodeReputation node) {
-        return node.failing()
-                ? Optional.of(node.name() + " is failing, so its earnings are withheld: " + node.failure())
-                : Optional.empty();
+        if (node.failing()) {
+            return Optional.of(node.name() + " is failing, so its earnings are withheld: " + node.failure());
+        }
+        if (node.tier().equals(TrustTier.VOUCHED.word())) {
+            return Optional.empty();
+        }
+        if (node.challenges().isEmpty()) {
+            return Optional.of(
+                    node.name()
+                            + " earns nothing before its first challenge, which starts when it is ready and no related node is being challenged");
+        }
+        return Optional.of(node.challenges().getLast())
+                .filter(latest -> !latest.passed())
+                .map(latest ->
+                        node.name() + " earns no tower rewards until it passes a challenge: " + latest.message());
     }
 
     static List<String> challenges(NodeReputation node) {

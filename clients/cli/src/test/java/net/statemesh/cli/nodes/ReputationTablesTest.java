@@ -32,6 +32,14 @@ class ReputationTablesTest {
     @Test
     void aNodeThatWasNeverObservedShowsNoRates() {
         assertThat(row()).isEqualTo("n1 vouched 8 CPU, 8.0 GiB - - -");
+        assertThat(ReputationTables.failure(NodeReputation.of(node))).isEmpty();
+    }
+
+    @Test
+    void aNewNodeSaysWhatItWaitsFor() {
+        node.withObject("/metadata/labels").put(TrustTier.LABEL, "probation");
+        assertThat(ReputationTables.failure(NodeReputation.of(node)).orElseThrow())
+                .startsWith("n1 earns nothing before its first challenge");
     }
 
     @Test
