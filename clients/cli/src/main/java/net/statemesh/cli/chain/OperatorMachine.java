@@ -130,7 +130,7 @@ public record OperatorMachine(Path settings, Path towerFolder) {
                     List.of(e.sentence()),
                     List.of(
                             "statemesh mesh status",
-                            "repeat 'statemesh node join', which shows the reason of a revocation"));
+                            "repeat 'statemesh node join', which says whether it was revoked"));
         }
     }
 

@@ -180,6 +180,7 @@ class CapacityVerifierTest {
             Evaluation evaluation = evaluateRequest(wire);
             now.addAndGet(Duration.ofSeconds(8).toNanos());
             respond(wire, evaluation.value().a(), evaluation.prove().finish());
+            wire.out.flush();
             wire.read(1); // This is the request for the proof.
             nextRequest.complete(wire.in.read());
         }));
