@@ -2,6 +2,7 @@
 package net.statemesh.volumes;
 
 import io.fabric8.kubernetes.api.model.Node;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import net.statemesh.storage.catalog.Question;
 final class Standings {
     private Standings() {}
 
-    static Map<String, Question.Standing> of(List<Node> nodes) {
+    static Map<String, Question.Standing> of(List<Node> nodes, Instant now) {
         Map<String, String> related = RelatedNodes.domains(nodes);
         Map<String, String> operators = new HashMap<>();
         for (Node node : nodes) {
@@ -33,12 +34,14 @@ final class Standings {
             // Related nodes all count under the operator of the first one.
             String operator = operators.getOrDefault(related.getOrDefault(name, name), name);
             Host.Tier tier = tier(TrustTier.of(node));
-            long provenBytes = tier == Host.Tier.VOUCHED
-                    ? 0
-                    : NodeStanding.of(node).proven().diskBytes();
+            long provenBytes = tier == Host.Tier.VOUCHED ? 0 : provenBytes(NodeStanding.of(node), now);
             standings.put(name, new Question.Standing(operator, use(node), tier, provenBytes));
         }
         return standings;
+    }
+
+    private static long provenBytes(NodeStanding standing, Instant now) {
+        return standing.hasExpired(now) ? 0 : standing.proven().diskBytes();
     }
 
     static Host.Tier tier(TrustTier tier) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -200,7 +201,7 @@ final class ZoneObjects implements AutoCloseable {
     }
 
     Map<String, Question.Standing> standings() {
-        return Standings.of(nodes());
+        return Standings.of(nodes(), Instant.now());
     }
 
     boolean hasKey(VolumeState volume) {

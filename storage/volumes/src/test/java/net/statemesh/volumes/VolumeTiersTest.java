@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,11 +55,25 @@ class VolumeTiersTest extends VolumeFixture {
 
     @Test
     void relatedNodesAreOneFailureDomain() {
-        Map<String, Question.Standing> standings =
-                Standings.of(List.of(unvouched("x", "alice"), unvouched("y", "alice"), unvouched("z", "bob")));
+        Map<String, Question.Standing> standings = Standings.of(
+                List.of(unvouched("x", "alice"), unvouched("y", "alice"), unvouched("z", "bob")), Instant.EPOCH);
         assertThat(new TreeMap<>(standings).values())
                 .map(Question.Standing::operator)
                 .containsExactly("x", "x", "z");
+    }
+
+    @Test
+    void expiredStandingProvesNoDisk() {
+        Instant expiry = Instant.ofEpochSecond(60);
+        Node node = unvouched("x", "alice");
+        node.getMetadata()
+                .getAnnotations()
+                .put(
+                        NodeStanding.ANNOTATION,
+                        NodeStanding.of(node).expiringAt(expiry).text());
+        assertThat(Standings.of(List.of(node), expiry.minusSeconds(1)).get("x").provenBytes())
+                .isPositive();
+        assertThat(Standings.of(List.of(node), expiry).get("x").provenBytes()).isZero();
     }
 
     private void awaitReplicasOn(String... nodes) {

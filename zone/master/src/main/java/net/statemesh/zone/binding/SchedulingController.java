@@ -178,6 +178,7 @@ public final class SchedulingController implements AutoCloseable {
 
     private Optional<Step> decide() {
         try {
+            expireStandings();
             return core.next(nowMillis());
         } catch (RuntimeException e) {
             LOG.error("scheduling a pod failed, will be tried again", e);
@@ -230,9 +231,15 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> cache.nodes().getIndexer().list().forEach(this::nodeChanged));
     }
 
+    private void expireStandings() {
+        if (core.setWallTime(Instant.now())) {
+            putAllNodes();
+        }
+    }
+
     private void nodeChanged(Node node) {
         locked(() -> {
-            core.setWallTime(Instant.now());
+            expireStandings();
             core.putNode(
                     node, seats.of(node), allowUnisolated, cache.operatorSettings(Metadata.name(node)), nowMillis());
         });

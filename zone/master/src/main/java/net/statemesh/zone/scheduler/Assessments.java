@@ -17,10 +17,18 @@ final class Assessments {
     private final Map<String, Map<String, String>> relatedLabels = new HashMap<>();
     private Map<String, String> groups = Map.of();
     private boolean groupsAreStale;
-    private Instant wallTime = Instant.EPOCH;
+    private long nextExpiry = Long.MAX_VALUE;
 
-    void setWallTime(Instant time) {
+    /** Until the time is known, every standing that can expire counts as expired. */
+    private Instant wallTime = Instant.MAX;
+
+    boolean setWallTime(Instant time) {
         wallTime = time;
+        if (time.getEpochSecond() < nextExpiry) {
+            return false;
+        }
+        nextExpiry = Long.MAX_VALUE;
+        return true;
     }
 
     /** The result's group may be out of date until the next call of {@link #regroup}. */
@@ -59,6 +67,9 @@ final class Assessments {
         if (known == null || !known.text().equals(text)) {
             known = new Parsed(text, NodeStanding.of(node));
             standings.put(name, known);
+        }
+        if (!known.standing().hasExpired(wallTime)) {
+            nextExpiry = Math.min(nextExpiry, known.standing().expires());
         }
         return Assessment.of(known.standing(), wallTime);
     }

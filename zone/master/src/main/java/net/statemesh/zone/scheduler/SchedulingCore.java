@@ -65,9 +65,9 @@ public final class SchedulingCore {
         put(NodeFacts.of(node, seat, allowUnisolated, priceList, operator, assessments.put(node)), nowMillis);
     }
 
-    /** Sets the time with which later node updates decide whether a standing has expired. */
-    public void setWallTime(Instant time) {
-        assessments.setWallTime(time);
+    /** Sets the time for later node updates. If it returns true, a standing may have expired, and all nodes must be put again. */
+    public boolean setWallTime(Instant time) {
+        return assessments.setWallTime(time);
     }
 
     void put(NodeFacts node, long nowMillis) {

@@ -196,13 +196,27 @@ class TrustSchedulingTest {
         });
         core.putNode(node("a", PROBATION, NodeStanding.NEW), 0);
         assertThat(decide(pod("web", 0)).summary()).endsWith("1 lacks proven capacity");
-        core.setWallTime(Instant.ofEpochSecond(60));
-        core.putNode(node("a", MEASURED, proven(500).expiringAt(Instant.ofEpochSecond(60))), 0);
-        assertThat(decide(pod("web", 0)).summary()).endsWith("1 lacks proven capacity");
         core.putNode(node("a", PROBATION, standing(500, "too slow", 1, 0)), 0);
         assertThat(decide(pod("web", 0)).summary()).endsWith("1 is failing capacity challenges");
         core.putNode(node("a", VOUCHED, standing(500, "too slow", 1, 0)), 0);
         assertThat(decide(pod("web", 2000)).node()).contains("a");
+    }
+
+    @Test
+    void standingCountsOnlyWhileItIsKnownToBeCurrent() {
+        Instant expiry = Instant.ofEpochSecond(60);
+        Node node = node("a", MEASURED, proven(500).expiringAt(expiry));
+        core.putNode(node, 0);
+        assertThat(decide(pod("web", 0)).summary()).endsWith("1 lacks proven capacity");
+
+        assertThat(core.setWallTime(expiry.minusSeconds(1))).isFalse();
+        core.putNode(node, 0);
+        assertThat(decide(pod("web", 0)).node()).contains("a");
+
+        assertThat(core.setWallTime(expiry)).isTrue();
+        core.putNode(node, 0);
+        assertThat(decide(pod("web", 0)).summary()).endsWith("1 lacks proven capacity");
+        assertThat(core.setWallTime(expiry.plusSeconds(1))).isFalse();
     }
 
     @Test
