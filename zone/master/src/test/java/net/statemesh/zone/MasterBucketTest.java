@@ -161,6 +161,19 @@ class MasterBucketTest extends MasterFixture {
     }
 
     @Test
+    void aSecretWithoutACertificateGetsOneAndKeepsItsToken() throws IOException {
+        start("{}").close();
+        var secret = zone.admin().secrets().inNamespace(project).withName(ObjectServerNames.NAME);
+        Map<String, String> older = secret.edit(current -> current.edit()
+                        .removeFromData("tls.pem")
+                        .removeFromData("ca.crt")
+                        .build())
+                .getData();
+        photos.refresh().awaitReady();
+        assertThat(secret.get().getData()).containsAllEntriesOf(older).containsOnlyKeys("token", "tls.pem", "ca.crt");
+    }
+
+    @Test
     void aDeletedVolumeIsNotReplacedByAnEmptyOne() throws IOException {
         start("{}").close();
         server.close();

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.api.SecretData;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
@@ -48,7 +49,7 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
         return !cache.podsOfApplication(key()).isEmpty();
     }
 
-    /** Returns the address of the ready replica.  */
+    /** Returns the address of the ready replica. */
     Optional<InetAddress> readyAddress() {
         return ManagedServers.reachablePods(cache, key())
                 .filter(StatusConditions::isReady)
@@ -69,14 +70,15 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
                 .inNamespace(project)
                 .withName(ObjectServerNames.NAME)
                 .get();
-        if (present != null
-                && RandomKeys.isSecret(SecretData.entry(present, ServerBlueprint.TOKEN_KEY))
-                && present.getData()
-                        .keySet()
-                        .containsAll(List.of(ServerBlueprint.TLS_KEY, ServerBlueprint.AUTHORITY_KEY))) {
-            return SecretData.entry(present, ServerBlueprint.TOKEN_KEY);
+        String stored = SecretData.entry(present, ServerBlueprint.TOKEN_KEY);
+        Set<String> entries = present != null && RandomKeys.isSecret(stored)
+                ? present.getData().keySet()
+                : Set.of();
+        if (entries.containsAll(List.of(ServerBlueprint.TLS_KEY, ServerBlueprint.AUTHORITY_KEY))) {
+            return stored;
         }
-        String token = RandomKeys.secret();
+        // A server of release 5662684c has no certificate, and needs its token until its new image is ready.
+        String token = entries.equals(Set.of(ServerBlueprint.TOKEN_KEY)) ? stored : RandomKeys.secret();
         // The CA's key is discarded, so the CA vouches for this server only.
         CertificateAuthority authority = CertificateAuthority.create(
                 "StateMesh object server CA", List.of(), CERTIFICATE_VALIDITY, Clock.systemUTC(), new SecureRandom());

@@ -145,6 +145,11 @@ final class ZoneBuckets {
                 volume.create();
             }
             ServiceImages.State state = image.get();
+            if (state instanceof ServiceImages.Preparing
+                    && workload.readyAddress().isPresent()) {
+                // After an upgrade, the new spec and the new image would each restart the server.
+                return Optional.empty();
+            }
             Optional<String> name = state instanceof ServiceImages.Ready(String ready)
                     ? Optional.of(ready)
                     : workload.application()
