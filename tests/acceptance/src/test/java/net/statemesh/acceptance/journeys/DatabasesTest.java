@@ -219,6 +219,21 @@ class DatabasesTest {
 
         shop.awaitArchived(Instant.now());
         shop.awaitCondition("Archiving", "True");
+
+        assertThat(withKeys(owner)
+                        .with("AWS_SECRET_ACCESS_KEY", "mistyped")
+                        .run(
+                                owner.program(),
+                                "databases",
+                                "update",
+                                "shop",
+                                "--backup-to",
+                                bucket.secureUrl("/other"),
+                                Shell.LONG_TIMEOUT)
+                        .err())
+                .contains("keeps its previous backup settings");
+        shop.awaitArchived(Instant.now());
+        assertThat(shop.status().at("/backups/url").asText()).contains("/outage/");
         assertThat(new OwnedDatabase(owner, "copy")
                         .run("restore", "--from=shop", "--no-backups")
                         .sql(ORDERS))
