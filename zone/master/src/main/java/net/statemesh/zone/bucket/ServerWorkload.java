@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -87,17 +87,21 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
                 AlternativeNames.dns(ObjectServerNames.NAME),
                 Usage.SERVER,
                 CERTIFICATE_VALIDITY);
-        client.resource(new SecretBuilder()
-                        .withMetadata(present == null ? metadata() : present.getMetadata())
-                        .withData(SecretData.encode(Map.of(
-                                ServerBlueprint.TOKEN_KEY,
-                                token,
-                                ServerBlueprint.TLS_KEY,
-                                PemFiles.text(List.of(identity.certificate())) + PemFiles.text(identity.key()),
-                                ServerBlueprint.AUTHORITY_KEY,
-                                PemFiles.text(List.of(authority.certificate())))))
-                        .build())
-                .createOr(NonDeletingOperation::update);
+        Resource<Secret> secret = client.resource(new SecretBuilder()
+                .withMetadata(present == null ? metadata() : present.getMetadata())
+                .withData(SecretData.encode(Map.of(
+                        ServerBlueprint.TOKEN_KEY,
+                        token,
+                        ServerBlueprint.TLS_KEY,
+                        PemFiles.text(List.of(identity.certificate())) + PemFiles.text(identity.key()),
+                        ServerBlueprint.AUTHORITY_KEY,
+                        PemFiles.text(List.of(authority.certificate())))))
+                .build());
+        if (present == null) {
+            secret.create();
+        } else {
+            secret.update();
+        }
         return token;
     }
 
