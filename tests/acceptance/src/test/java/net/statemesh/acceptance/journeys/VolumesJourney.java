@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import net.statemesh.acceptance.InternetBucket;
+import net.statemesh.acceptance.Shell;
 
 /** The owner keeps data on a replicated volume, and restores a snapshot and an S3 backup of it. The administrator schedules zone backups, which hold its key. */
 final class VolumesJourney extends Journey {
@@ -21,7 +22,7 @@ final class VolumesJourney extends Journey {
     @Override
     void perform() {
         deployPage("diary", "diary", "--volume=data:/data:320Mi");
-        if (setup.engine() == Engine.KUBERNETES) {
+        if (canScheduleZoneBackups()) {
             zoneBackups("backup $URL --schedule @daily --no-images");
         }
         String first = rewrite();
@@ -37,9 +38,14 @@ final class VolumesJourney extends Journey {
 
         checksums = third + first + second;
         assertThat(checksums.lines()).hasSize(3).doesNotHaveDuplicates();
-        if (setup.engine() == Engine.KUBERNETES) {
+        if (canScheduleZoneBackups()) {
             awaitZoneBackup();
         }
+    }
+
+    /** The upgrade test performs the journey with a release that has no scheduled backups. */
+    private boolean canScheduleZoneBackups() {
+        return setup.engine() == Engine.KUBERNETES && setup.admin().program().equals(Shell.statemesh());
     }
 
     private void awaitZoneBackup() {
