@@ -114,11 +114,13 @@ scenario("customers are isolated from each other and from their applications", a
     await owner.row(guestName).getByText("Viewer").waitFor();
     await owner.inspect("members");
     await guest.figure("Ready replicas").waitFor();
-    deepEqual(await guest.page.locator(".tabs a").allInnerTexts(), ["Overview", "Logs", "Metrics", "Releases"]);
+    const tabs = ["Overview", "Logs", "Metrics", "Builds", "Releases", "Variables", "Runtime", "Jobs"];
+    deepEqual(await guest.page.locator(".tabs a").allInnerTexts(), tabs);
+    const buttons: Record<string, string[]> = { billing: ["Show exact amounts"], members: ["Leave"] };
     for (const section of ["apps/shop/releases", "vms", "domains", "volumes", "buckets", "files", "billing", "members"]) {
       await guest.go(`/projects/${project}/${section}`);
       await guest.page.locator("main :is(table, .empty, .facts)").first().waitFor();
-      deepEqual(await guest.page.locator("main button:not(.quiet)").allInnerTexts(), section === "members" ? ["Leave"] : [], section);
+      deepEqual(await guest.page.locator("main button:not(.quiet)").allInnerTexts(), buttons[section] ?? [], section);
     }
     const attempts: [string, string, object?][] = [
       ["PATCH", `${applications}/shop`, { spec: { stopped: true } }],
