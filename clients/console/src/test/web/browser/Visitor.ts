@@ -18,7 +18,7 @@ let browser: Browser;
 
 type Step = (name: string, work: () => Promise<unknown>) => Promise<unknown>;
 
-/** Runs steps in one browser. A failed step leaves a screenshot of every page. */
+/** Runs steps in one browser. A failed step leaves a screenshot of every open page. */
 export function scenario(name: string, steps: (step: Step) => Promise<void>): void {
   test(name, async (context) => {
     browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: [...FLAGS, "--no-first-run"] });
@@ -26,7 +26,8 @@ export function scenario(name: string, steps: (step: Step) => Promise<void>): vo
       await steps((title, work) =>
         context.test(title, { skip: !title.match(process.env.STEPS ?? "") }, async () => {
           await work().catch(async (thrown) => {
-            for (const [index, { page }] of visitors.entries()) await screenshot(page, `failed-${title.replace(/\W+/g, "-")}-${index}`);
+            const pages = visitors.map(({ page }) => page).filter((page) => !page.isClosed());
+            for (const [index, page] of pages.entries()) await screenshot(page, `failed-${title.replace(/\W+/g, "-")}-${index}`);
             throw thrown;
           });
         }),
