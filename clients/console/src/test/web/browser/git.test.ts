@@ -123,8 +123,9 @@ scenario("a new customer deploys a repository with a database, pushes, drops a t
     await step("the table is dropped after another order", async () => {
       await open("databases/db/backups");
       await customer.figure("Recoverable from").waitFor(SLOW);
-      beforeTheDrop = await sql(`insert into orders values ('cheese'); select to_json(now() at time zone 'UTC');`, /\d{4}-[\d-]+T[\d:.]+/);
+      await sql("insert into orders values ('cheese');", /INSERT.0.1/);
       equal(await site(), "Deli: bread, cheese");
+      beforeTheDrop = await sql("select to_json(now() at time zone 'UTC');", /\d{4}-[\d-]+T[\d:.]+/);
       await sql("insert into orders values ('too late'); drop table orders;", /DROP.TABLE/);
       await customer.inspect("git-drop");
       match(await site(), /relation "orders" does not exist/);
