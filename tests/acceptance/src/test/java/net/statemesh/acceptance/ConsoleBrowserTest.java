@@ -4,6 +4,7 @@ package net.statemesh.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import net.statemesh.machine.FreePorts;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
+    /** A scenario waits for several builds and restores, and must be able to report the one that times out. */
+    private static final Duration SCENARIO_LIMIT = Duration.ofMinutes(30);
+
     @Override
     EmbeddedZone start() {
         // Volumes need two nodes. The scenario that adds a domain serves the resolver's port.
@@ -98,7 +102,7 @@ class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
         Path script = Path.of(Shell.statemesh()).resolveSibling("clients/console/src/test/web/browse");
         // npm needs the user's own settings, so the tools are installed before HOME changes.
         new Shell().run(script.resolveSibling("install").toString()).succeeded();
-        Shell.Result result = shell.run(script.toString(), scenario);
+        Shell.Result result = shell.limitedTo(SCENARIO_LIMIT).run(script.toString(), scenario);
         assertThat(result.exitCode()).as(result.all()).isZero();
         return result.out();
     }
