@@ -38,7 +38,15 @@ record Git(Path folder, Map<String, String> variables, UnaryOperator<String> mas
 
     /** Returns git's output, or throws with {@code sentence} and its last error lines. */
     String run(String sentence, List<String> next, String... arguments) {
-        SystemProgram.Result result = attempt(arguments);
+        return outputOf(attempt(arguments), sentence, next);
+    }
+
+    /** Whether git failed for a reason that other arguments would not change. */
+    static boolean isUnreachable(SystemProgram.Result result) {
+        return result.late() || result.errors().contains("fatal: unable to access");
+    }
+
+    String outputOf(SystemProgram.Result result, String sentence, List<String> next) {
         if (!result.succeeded()) {
             List<String> lines = mask.apply(
                             result.late() ? "it took more than " + LIMIT.toMinutes() + " minutes" : result.errors())

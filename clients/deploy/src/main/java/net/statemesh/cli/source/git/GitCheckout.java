@@ -14,6 +14,7 @@ import net.statemesh.api.source.BuildSpec;
 import net.statemesh.cli.source.SourceErrors;
 import net.statemesh.cli.source.folder.FileModes;
 import net.statemesh.machine.OperatingSystem;
+import net.statemesh.machine.SystemProgram;
 
 /**
  * The files of one commit, including its submodules, and the Git LFS files below {@code folder}.
@@ -58,12 +59,14 @@ public record GitCheckout(Path folder, String commit, String subject) {
                         : address.url());
         String ref = address.ref().isEmpty() ? "HEAD" : address.ref();
         String wanted = "FETCH_HEAD";
-        if (!git.attempt("fetch", "--quiet", "--depth=1", "origin", ref).succeeded()) {
+        SystemProgram.Result fetched = git.attempt("fetch", "--quiet", "--depth=1", "origin", ref);
+        if (!fetched.succeeded() && !Git.isUnreachable(fetched)) {
             // Dumb HTTP servers do not support shallow fetches, and no server resolves an abbreviated commit.
             boolean commit = ref.matches("\\p{XDigit}{4,64}");
-            git.run(failed, next, "fetch", "--quiet", "origin", commit ? "+refs/*:refs/all/*" : ref);
+            fetched = git.attempt("fetch", "--quiet", "origin", commit ? "+refs/*:refs/all/*" : ref);
             wanted = commit ? ref : wanted;
         }
+        git.outputOf(fetched, failed, next);
         String commit = git.run(failed, next, "rev-parse", "--verify", wanted + "^{commit}");
         git.run(failed, next, withPlainLineEnds("checkout", "--quiet", "--detach", commit));
         if (Files.exists(files.resolve(".gitmodules"))) {

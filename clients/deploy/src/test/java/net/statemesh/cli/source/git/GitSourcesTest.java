@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.folder.FileModes;
 import org.junit.jupiter.api.Test;
@@ -182,6 +183,27 @@ class GitSourcesTest {
         assertThatThrownBy(() -> new PushRemote(shop.folder()).add("origin", List.of("true")))
                 .hasMessageContaining("points elsewhere");
         assertThat(shop.git("remote", "get-url", "origin")).isEqualTo("../other");
+    }
+
+    @Test
+    void serverThatIsUnavailableIsTriedOnce() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+                    try (exchange) {
+                        requests.incrementAndGet();
+                        exchange.sendResponseHeaders(503, -1);
+                    }
+                });
+        server.start();
+        try {
+            assertThatThrownBy(() ->
+                            fetch("http://127.0.0.1:" + server.getAddress().getPort() + "/shop"))
+                    .hasMessageContaining("cannot be fetched");
+            assertThat(requests).hasValue(1);
+        } finally {
+            server.stop(0);
+        }
     }
 
     private GitCheckout fetch(String address) throws IOException {
