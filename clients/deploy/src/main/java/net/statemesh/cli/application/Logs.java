@@ -9,8 +9,11 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import net.statemesh.api.Annotations;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -50,10 +53,14 @@ public final class Logs {
         this.project = project;
     }
 
-    /** Returns the containers of all replicas, including exited ones, sorted by name. */
+    /** Returns the containers of all replicas, including exited ones, sorted by name. Draining replicas come last. */
     public List<Source> sources(String application) {
         List<Source> sources = new ArrayList<>();
+        Set<String> draining = new HashSet<>();
         for (JsonNode pod : api.list(ApiPaths.replicas(project, application))) {
+            if (pod.at("/metadata/annotations").has(Annotations.DRAINING_SINCE)) {
+                draining.add(pod.at("/metadata/name").asText());
+            }
             JsonNode containers = pod.at("/spec/containers");
             for (JsonNode container : containers) {
                 String name = container.path("name").asText();
@@ -67,7 +74,9 @@ public final class Logs {
                                 && !pod.path("metadata").has("deletionTimestamp")));
             }
         }
-        sources.sort(Comparator.comparing(Source::pod).thenComparing(Source::container));
+        sources.sort(Comparator.comparing((Source source) -> draining.contains(source.pod()))
+                .thenComparing(Source::pod)
+                .thenComparing(Source::container));
         return sources;
     }
 
