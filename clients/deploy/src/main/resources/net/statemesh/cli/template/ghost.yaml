@@ -2,8 +2,8 @@
 x-template:
   title: Ghost
   description: Blogs and newsletters, with MySQL.
-  notes: Open /ghost at the address immediately, because the first visitor creates the administrator's account. Sign-in codes by mail are off, because no mail server is set.
-  secrets: [DB_PASSWORD, DB_ROOT_PASSWORD]
+  notes: Sign in at /ghost as admin@example.com, with the generated ADMIN_PASSWORD. Sign-in codes by mail are off, because no mail server is set.
+  secrets: [ADMIN_PASSWORD, DB_PASSWORD, DB_ROOT_PASSWORD]
 
 services:
   ${INSTANCE}:
@@ -21,14 +21,37 @@ services:
       database__connection__user: ghost
       database__connection__password: ${DB_PASSWORD}
       security__staffDeviceVerification: "false"
+      ADMIN_PASSWORD: ${ADMIN_PASSWORD}
     volumes:
       - files:/var/lib/ghost/content
     mem_limit: 1024m
     mem_reservation: 512m
     healthcheck:
-      test: nc -z 127.0.0.1 2368
+      # Public requests arrive only after this check has passed, so it creates the owner first.
+      test: |
+        set -e
+        nc -z 127.0.0.1 2368
+        if [ -e /tmp/admin-ready ]; then exit 0; fi
+        node --input-type=module <<'JS'
+        const setup = async (request) => {
+          const response = await fetch("http://127.0.0.1:2368/ghost/api/admin/authentication/setup/", {
+            headers: {"Content-Type": "application/json", "X-Forwarded-Proto": "https"},
+            redirect: "error",
+            ...request,
+          });
+          if (!response.ok) throw new Error("The setup API returned " + response.status);
+          return response.json();
+        };
+        const hasOwner = async () => (await setup()).setup[0].status === true;
+        if (!(await hasOwner())) {
+          const owner = {name: "Admin", email: "admin@example.com", password: process.env.ADMIN_PASSWORD};
+          await setup({method: "POST", body: JSON.stringify({setup: [{...owner, blogTitle: "Ghost"}]})});
+          if (!(await hasOwner())) throw new Error("The owner was not created");
+        }
+        JS
+        touch /tmp/admin-ready
       interval: 10s
-      timeout: 5s
+      timeout: 30s
       start_period: 2m
   ${INSTANCE}-db:
     image: mysql:8.4

@@ -7,7 +7,7 @@ x-template:
 
 services:
   ${INSTANCE}:
-    image: grafana/grafana:latest
+    image: grafana/grafana:13.2
     restart: always
     ports:
       - {target: 3000, app_protocol: http}

@@ -7,7 +7,7 @@ x-template:
 
 services:
   ${INSTANCE}:
-    image: miniflux/miniflux:latest
+    image: miniflux/miniflux:2.3.5
     restart: always
     ports:
       - {target: 8080, app_protocol: http}

@@ -28,7 +28,9 @@ services:
     mem_limit: 1024m
     mem_reservation: 512m
     healthcheck:
-      test: curl -fsS -o /dev/null http://127.0.0.1/status.php
+      # After an interrupted installation, the image serves the installer, which must not become public.
+      test: |
+        curl -fsS http://127.0.0.1/status.php | grep -q '"installed":true'
       interval: 10s
       timeout: 5s
       start_period: 10m

@@ -7,7 +7,7 @@ x-template:
 
 services:
   ${INSTANCE}:
-    image: vaultwarden/server:latest
+    image: vaultwarden/server:1.37.5
     restart: always
     ports:
       - {target: 80, app_protocol: http}

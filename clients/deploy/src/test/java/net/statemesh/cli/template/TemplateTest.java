@@ -4,11 +4,15 @@ package net.statemesh.cli.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.compose.SecretKeeper;
 import net.statemesh.cli.compose.Translation;
 import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.deploy.DeployFiles;
@@ -26,19 +30,54 @@ class TemplateTest {
     @Test
     void everyBuiltInTemplateTranslatesWithoutFindingsOnBothEngines() {
         assertThat(TemplateCatalog.BUILT_IN).hasSize(10).allSatisfy(name -> {
-            Template template = Template.parse(name, TemplateCatalog.builtIn(name));
+            Template template = builtIn(name);
             assertThat(template.check(ZONE, true)).isEmpty();
             assertThat(template.check(ZONE, false)).isEmpty();
         });
     }
 
     @Test
-    void instanceHasItsOwnNamesAndPublishesOnlyItsMainService() {
-        Template ghost = Template.parse("ghost", TemplateCatalog.builtIn("ghost"));
-        DeployFiles files = ghost.files("blog", Map.of("DB_PASSWORD", "a", "DB_ROOT_PASSWORD", "b"), ZONE);
+    void everyBuiltInImageHasAVersionTag() {
+        assertThat(TemplateCatalog.BUILT_IN)
+                .flatMap(name -> workloads(builtIn(name), name, (service, _) -> service))
+                .map(workload -> workload.spec().containers().getFirst().image())
+                .allSatisfy(image ->
+                        assertThat(image).matches(".+:\\d+(\\.\\d+)*(-[a-z]+)?").doesNotContain("latest"));
+    }
 
-        List<Workload> workloads = Translation.of(files.compose(), List.of(), null, ZONE, (service, _) -> service)
-                .workloads();
+    @Test
+    void everyPublicServiceHasAGeneratedAdministratorSecretAndAHealthCheck() {
+        assertThat(TemplateCatalog.BUILT_IN).allSatisfy(name -> {
+            Template template = builtIn(name);
+            Map<String, Map<String, byte[]>> stored = new HashMap<>();
+            List<Workload> workloads = workloads(template, name, (service, data) -> {
+                stored.put(service, data);
+                return service;
+            });
+
+            assertThat(workloads)
+                    .filteredOn(each -> !each.spec().entrypoints().isEmpty())
+                    .singleElement()
+                    .satisfies(each -> {
+                        assertThat(each.name()).isEqualTo(name);
+                        assertThat(each.spec().containers().getFirst().readinessProbe())
+                                .isNotNull();
+                    });
+            assertThat(template.secrets())
+                    .filteredOn(secret -> secret.startsWith("ADMIN_"))
+                    .singleElement()
+                    .satisfies(secret -> {
+                        assertThat(template.notes()).contains(secret);
+                        assertThat(stored.getOrDefault(name, Map.of()).values())
+                                .map(value -> new String(value, StandardCharsets.UTF_8))
+                                .contains(generated(secret));
+                    });
+        });
+    }
+
+    @Test
+    void instanceHasItsOwnNamesAndPublishesOnlyItsMainService() {
+        List<Workload> workloads = workloads(builtIn("ghost"), "blog", (service, _) -> service);
 
         assertThat(workloads)
                 .map(each -> each.name() + " " + each.spec().entrypoints().size())
@@ -73,5 +112,20 @@ class TemplateTest {
                         .isInstanceOfSatisfying(
                                 StateMeshException.class,
                                 e -> assertThat(e.evidence().toString()).contains(fault)));
+    }
+
+    private static Template builtIn(String name) {
+        return Template.parse(name, TemplateCatalog.builtIn(name));
+    }
+
+    private static String generated(String secret) {
+        return "generated-" + secret;
+    }
+
+    private static List<Workload> workloads(Template template, String instance, SecretKeeper keeper) {
+        Map<String, String> values =
+                template.secrets().stream().collect(Collectors.toMap(secret -> secret, TemplateTest::generated));
+        DeployFiles files = template.files(instance, values, ZONE);
+        return Translation.of(files.compose(), List.of(), null, ZONE, keeper).workloads();
     }
 }
