@@ -161,15 +161,20 @@ class MasterBucketTest extends MasterFixture {
     }
 
     @Test
-    void aSecretWithoutACertificateGetsOneAndKeepsItsToken() throws IOException {
+    void aSecretWithoutACertificateKeepsItsTokenAndRestartsTheServerWithANewCertificate() throws IOException {
         start("{}").close();
+        Set<String> pods = podNames();
         var secret = zone.admin().secrets().inNamespace(project).withName(ObjectServerNames.NAME);
         Map<String, String> older = secret.edit(current -> current.edit()
                         .removeFromData("tls.pem")
                         .removeFromData("ca.crt")
                         .build())
                 .getData();
-        photos.refresh().awaitReady();
+        photos.refresh();
+
+        await().untilAsserted(() -> assertThat(podNames()).isNotEmpty().doesNotContainAnyElementsOf(pods));
+        server.start();
+        photos.awaitReady();
         assertThat(secret.get().getData()).containsAllEntriesOf(older).containsOnlyKeys("token", "tls.pem", "ca.crt");
     }
 

@@ -41,6 +41,21 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
     /** A renewal would restart the server. The certificate is valid for one name in one project, and deleting the Secret replaces it. */
     private static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(50 * 365);
 
+    /**
+     * What the master needs from the server's Secret.
+     *
+     * @param token authenticates the master
+     * @param restartNonce changes with the token and with the certificate
+     */
+    record Credentials(String token, String restartNonce) {
+        static Credentials of(Secret secret) {
+            String token = SecretData.entry(secret, ServerBlueprint.TOKEN_KEY);
+            String mounted = token + SecretData.entry(secret, ServerBlueprint.TLS_KEY);
+            return new Credentials(
+                    token, HexFormat.of().formatHex(Revision.sha256(mounted.getBytes(StandardCharsets.UTF_8)), 0, 4));
+        }
+    }
+
     Optional<Application> application() {
         return Optional.ofNullable(cache.applications().getIndexer().getByKey(key().toString()));
     }
@@ -64,8 +79,8 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
                 .map(address -> AdminClient.url(address, ObjectServerNames.PORT));
     }
 
-    /** Returns the token that authenticates the master, and replaces the Secret if it is incomplete. A new token restarts the server. */
-    String token() {
+    /** Reads the server's Secret, and replaces it if it is incomplete. */
+    Credentials credentials() {
         Secret present = client.secrets()
                 .inNamespace(project)
                 .withName(ObjectServerNames.NAME)
@@ -74,8 +89,8 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
         Set<String> entries = present != null && RandomKeys.isSecret(stored)
                 ? present.getData().keySet()
                 : Set.of();
-        if (entries.containsAll(List.of(ServerBlueprint.TLS_KEY, ServerBlueprint.AUTHORITY_KEY))) {
-            return stored;
+        if (present != null && entries.containsAll(List.of(ServerBlueprint.TLS_KEY, ServerBlueprint.AUTHORITY_KEY))) {
+            return Credentials.of(present);
         }
         // A server of release 5662684c has no certificate, and needs its token until its new image is ready.
         String token = entries.equals(Set.of(ServerBlueprint.TOKEN_KEY)) ? stored : RandomKeys.secret();
@@ -97,18 +112,12 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
                         ServerBlueprint.AUTHORITY_KEY,
                         PemFiles.text(List.of(authority.certificate())))))
                 .build());
-        if (present == null) {
-            secret.create();
-        } else {
-            secret.update();
-        }
-        return token;
+        return Credentials.of(present == null ? secret.create() : secret.update());
     }
 
-    void apply(String image, String host, List<Bucket> buckets, String token) {
-        String tokenId = HexFormat.of().formatHex(Revision.sha256(token.getBytes(StandardCharsets.UTF_8)), 0, 4);
+    void apply(String image, String host, List<Bucket> buckets, String restartNonce) {
         Application wanted = new Application();
-        wanted.setSpec(ServerBlueprint.spec(image, host, buckets, tokenId));
+        wanted.setSpec(ServerBlueprint.spec(image, host, buckets, restartNonce));
         Application current = application().orElse(null);
         if (current == null) {
             wanted.setMetadata(metadata());

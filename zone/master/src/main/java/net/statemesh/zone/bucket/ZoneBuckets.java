@@ -95,10 +95,10 @@ final class ZoneBuckets {
         if (!workload.application().map(ServerBlueprint::isServer).orElse(true)) {
             return withoutServer(buckets, NAME_TAKEN, volume);
         }
-        String token = workload.token();
+        ServerWorkload.Credentials credentials = workload.credentials();
         hasToken = true;
         String host = ObjectServerNames.host(project, zone);
-        Optional<Obstacle> obstacle = provision(buckets, volume, host, token);
+        Optional<Obstacle> obstacle = provision(buckets, volume, host, credentials.restartNonce());
         Optional<InetAddress> address = workload.readyAddress();
         Optional<String> internalEndpoint = workload.internalEndpoint();
         if (address.isEmpty() || internalEndpoint.isEmpty()) {
@@ -106,7 +106,7 @@ final class ZoneBuckets {
         }
         Function<Bucket, BucketAddress> addresses = bucket ->
                 new BucketAddress(bucket.name(), zone.httpsUrl(host), internalEndpoint.get(), ServerDeclaration.REGION);
-        AdminClient.Target server = new AdminClient.Target(address.get(), token);
+        AdminClient.Target server = new AdminClient.Target(address.get(), credentials.token());
         try {
             return new Pass(buckets, volume, server, host, addresses, obstacle).run();
         } catch (IOException e) {
@@ -128,7 +128,7 @@ final class ZoneBuckets {
         }
     }
 
-    private Optional<Obstacle> provision(List<Bucket> buckets, ServerVolume volume, String host, String token) {
+    private Optional<Obstacle> provision(List<Bucket> buckets, ServerVolume volume, String host, String restartNonce) {
         if (!volume.isUsable()
                 && buckets.stream().anyMatch(bucket -> bucket.state().wasProvisioned())) {
             // A new volume would make the buckets look empty, and take the name that a restore needs.
@@ -161,7 +161,7 @@ final class ZoneBuckets {
                                 ? new Obstacle(Reason.IMAGE_PULL_FAILED, message)
                                 : Obstacle.server("The zone is preparing the image of the object server."));
             }
-            workload.apply(name.get(), host, buckets, token);
+            workload.apply(name.get(), host, buckets, restartNonce);
             return Optional.empty();
         } catch (KubernetesClientException e) {
             return Optional.of(ManagedServers.obstacleIn(e, "The object server cannot be created"));

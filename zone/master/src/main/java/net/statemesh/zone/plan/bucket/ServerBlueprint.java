@@ -89,9 +89,9 @@ public final class ServerBlueprint {
     /**
      * Returns the spec. Adding or removing a bucket changes only its entrypoints, which does not restart the server.
      *
-     * @param tokenId changes with the token, which a running pod would not see
+     * @param restartNonce changes with the token and the certificate, which a running pod would not see
      */
-    public static ApplicationSpec spec(String image, String host, List<Bucket> buckets, String tokenId) {
+    public static ApplicationSpec spec(String image, String host, List<Bucket> buckets, String restartNonce) {
         ContainerSpec container = ContainerSpec.of("objects", image)
                 .withCommand(COMMAND, List.of())
                 .withEnv(List.of(
@@ -112,7 +112,7 @@ public final class ServerBlueprint {
                                 TOKEN_FILE, new EnvVariable.SecretKey(ObjectServerNames.NAME, TOKEN_KEY), "0444"),
                         new Mounts.Secret(
                                 TLS_FILE, new EnvVariable.SecretKey(ObjectServerNames.NAME, TLS_KEY), "0444")))
-                .restartNonce(tokenId)
+                .restartNonce(restartNonce)
                 .drainSeconds(DRAIN_SECONDS)
                 .terminationGracePeriodSeconds(GRACE_SECONDS)
                 .progressDeadlineSeconds(ApplicationSpec.MAX_PROGRESS_DEADLINE_SECONDS)
