@@ -259,6 +259,41 @@ class RouterTcpTest extends RoutedTest {
         assertThat(replica.connections).hasValue(0);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void connectionClosesWithItsRoute(boolean replicaHasAnotherRoute) throws IOException {
+        int port = fixture.backend(ECHO).port();
+        relay(Entrypoint.Protocol.TCP, null, "{}", port);
+        RawClient client = fixture.connect();
+        assertThat(client.send("a").in.read()).isEqualTo('a');
+
+        if (replicaHasAnotherRoute) {
+            fixture.serve(RouterFixture.claim("other.local-1.statemesh.localhost", "/", Handling.PLAIN, port));
+        } else {
+            fixture.serve();
+        }
+        fixture.pass(5);
+
+        assertThat(client.isAtEnd()).isTrue();
+    }
+
+    @Test
+    void connectionSurvivesARecreatedRouteAndDrainsDuringAnUpdate() throws IOException {
+        int port = fixture.backend(ECHO).port();
+        relay(Entrypoint.Protocol.TCP, null, "{}", port);
+        RawClient client = fixture.connect();
+        assertThat(client.send("a").in.read()).isEqualTo('a');
+
+        fixture.serve();
+        fixture.pass(4);
+        relay(Entrypoint.Protocol.TCP, null, "{}");
+        fixture.pass(10);
+        relay(Entrypoint.Protocol.TCP, null, "{}", fixture.backend(ECHO).port());
+        fixture.pass(10);
+
+        assertThat(client.send("b").in.read()).isEqualTo('b');
+    }
+
     @Test
     void connectionOutlivesChangesOfRoutesAndEndsWhenIdleOrWithItsNode() throws IOException {
         int port = fixture.backend(ECHO).port();

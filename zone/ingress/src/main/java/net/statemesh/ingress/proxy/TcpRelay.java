@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class TcpRelay extends SweptHandler {
     private static final int OK_STATUS = 200;
+    /** How long a connection outlives its route, so that it survives if the route returns at once. */
+    private static final int UNROUTED_SECONDS = 5;
 
     private final RouterLoop loop;
     private final ProxyHeader addresses;
@@ -50,6 +52,7 @@ final class TcpRelay extends SweptHandler {
     private boolean replicaEnded;
     private boolean isOver;
     private int quietSinceTick;
+    private int lastRoutedTick;
     private int status = OK_STATUS;
     private long sentBytes;
 
@@ -59,6 +62,7 @@ final class TcpRelay extends SweptHandler {
         this.route = route;
         this.addresses = addresses;
         awaitsPostgres = asksPostgres;
+        lastRoutedTick = loop.tick();
         tries = new ReplicaAttempts(loop);
         throttle = new Throttle(loop, route.rules(), addresses.client().getAddress(), this::readReplica);
     }
@@ -245,7 +249,11 @@ final class TcpRelay extends SweptHandler {
         int limitSeconds = back == null
                 ? loop.limits().reachSeconds()
                 : route.timeoutSeconds(loop.limits().tunnelIdleSeconds());
-        if (pool != null && (loop.isLost(pool.endpoint()) || pool.isDrainOver(tick))) {
+        if (loop.routes().table().current(route) != null) {
+            lastRoutedTick = tick;
+        }
+        boolean isReplicaGone = pool != null && (loop.isLost(pool.endpoint()) || pool.isDrainOver(tick));
+        if (isReplicaGone || tick - lastRoutedTick >= UNROUTED_SECONDS) {
             fail(Failure.CLOSED_WITHOUT_ANSWER);
         } else if (tick - quietSinceTick >= limitSeconds) {
             fail(back == null ? tries.outOfTime() : Failure.NO_ANSWER_IN_TIME);
