@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,8 +34,7 @@ final class UpdateDatabase extends DatabaseChange {
             throw new StateMeshException(CliErrors.USAGE, "No setting was given.", "statemesh databases update --help");
         }
         DatabaseView former = databases.find(name);
-        String formerSecret =
-                former.document().at("/spec/backups/bucket/secret").asText();
+        String formerSecret = bucketSecret(former);
         Optional<CustomerBucket> bucket =
                 settings.bucket(name, session.environment().variables());
         DatabaseView changed = CustomerBucket.storeFor(
@@ -79,8 +80,16 @@ final class UpdateDatabase extends DatabaseChange {
                 throw e;
             }
             databases.change(name, (_, spec) -> {
-                spec.set("backups", Json.tree(former.spec().backups()));
-                spec.withObjectProperty("backups").putIfAbsent("bucket", spec.nullNode());
+                if (!revert(spec.withObjectProperty("backups"), former, changed)) {
+                    // The Secret stays, because the command that replaced it may revert to it.
+                    throw new StateMeshException(
+                            DatabaseErrors.FAILED,
+                            "The backup failed, but another change has replaced the bucket of the database '" + name
+                                    + "', so its backup settings were not reverted.",
+                            e.evidence(),
+                            List.of("statemesh databases info " + name),
+                            e);
+                }
             });
             databases.api().delete(databases.secretPath(bucket.secret()));
             throw new StateMeshException(
@@ -91,5 +100,26 @@ final class UpdateDatabase extends DatabaseChange {
                     List.of("check the URL and the access key, and repeat the command"),
                     e);
         }
+    }
+
+    /**
+     * Restores the bucket, and each other setting that still has its value in {@code changed}. Returns false and
+     * restores nothing if the bucket has another Secret by now.
+     */
+    static boolean revert(ObjectNode backups, DatabaseView former, DatabaseView changed) {
+        if (!backups.at("/bucket/secret").asText().equals(bucketSecret(changed))) {
+            return false;
+        }
+        JsonNode previous = Json.tree(former.spec().backups());
+        changed.document().at("/spec/backups").forEachEntry((setting, stored) -> {
+            if (setting.equals("bucket") || stored.equals(backups.get(setting))) {
+                backups.set(setting, previous.get(setting));
+            }
+        });
+        return true;
+    }
+
+    private static String bucketSecret(DatabaseView database) {
+        return database.document().at("/spec/backups/bucket/secret").asText();
     }
 }

@@ -105,6 +105,19 @@ class DatabaseCommandsTest extends EndToEndFixture {
     }
 
     @Test
+    void failedBackupRevertsTheSettingsAndDeletesTheSecret() {
+        ok("databases create kept --no-wait");
+        DatabaseSpec.Backups before = spec("kept").backups();
+
+        Run run = run(
+                KEYS, home, "databases update kept --backup-to https://s3.example/b --backup-every 6h".split(" ", -1));
+
+        assertThat(run.err()).contains("keeps its previous backup settings");
+        assertThat(spec("kept").backups()).isEqualTo(before);
+        assertThat(secrets("database.kept.bucket-")).isEmpty();
+    }
+
+    @Test
     void deployBindsDatabasesWhichThenCannotBeDeleted() {
         ok("databases create main --no-wait");
         ok("databases create reports --no-wait");
