@@ -124,8 +124,9 @@ public record GitCheckout(Path folder, String commit, String subject) {
         return folder;
     }
 
-    private static Map<String, String> variables(GitAddress address) {
-        Map<String, String> variables = new HashMap<>(Map.of("GIT_TERMINAL_PROMPT", "0"));
+    static Map<String, String> variables(GitAddress address) {
+        // Git.isUnreachable needs English messages. Unlike LC_ALL, LANGUAGE does not change the character encoding.
+        Map<String, String> variables = new HashMap<>(Map.of("GIT_TERMINAL_PROMPT", "0", "LANGUAGE", "en"));
         if (address.user().isEmpty() && address.password().isEmpty()) {
             return variables;
         }

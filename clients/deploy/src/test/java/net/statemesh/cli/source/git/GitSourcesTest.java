@@ -12,11 +12,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.folder.FileModes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -204,6 +208,28 @@ class GitSourcesTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void messagesAreEnglishForAUserWithAnotherLanguage() {
+        Map<String, String> variables = new HashMap<>(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de"));
+        variables.putAll(GitCheckout.variables(GitAddress.parse("shop")));
+        Git git = new Git(top, variables, UnaryOperator.identity());
+
+        assertThat(git.attempt("--git-dir=missing", "log").errors()).contains("fatal: not a git repository");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
+    void branchesAndPathsMayHaveNonAsciiNames() throws Exception {
+        Repository shop = Repository.in(top.resolve("shop"));
+        shop.commit("büro/価格", "text");
+        shop.git("branch", "größe");
+
+        GitCheckout checkout = fetch(shop.folder() + "#größe:büro");
+
+        assertThat(checkout.folder().resolve("価格")).hasContent("text");
+        assertThat(checkout.subject()).isEqualTo("büro/価格");
     }
 
     private GitCheckout fetch(String address) throws IOException {
