@@ -112,9 +112,11 @@ export class Visitor {
     await this.confirm();
   }
 
+  /** Submits the open dialog, and fails with its error message unless it closes. */
   async confirm(): Promise<void> {
     await this.page.locator("dialog [type=submit]").click();
-    await this.page.getByRole("dialog").waitFor({ state: "detached", timeout: 3 * MINUTES });
+    await this.page.locator("dialog:not(:has([role=alert]))").waitFor({ state: "detached", timeout: 3 * MINUTES });
+    deepStrictEqual(await this.page.locator("dialog [role=alert]").allInnerTexts(), []);
   }
 
   /** Calls the console's API as the page's own script would, and returns the status. */

@@ -9,9 +9,9 @@ const MARKUP = "<img src=x onerror=alert(1)><b id=injected>Rename</b> $(id)";
 const SLOW = { timeout: 8 * MINUTES };
 
 scenario("a new customer deploys a repository with a database, pushes, drops a table and restores it", async (anyStep) => {
-  const { customer, project, wallet } = await newCustomer("deli");
-  const { page } = customer;
   const repository = await shopRepository();
+  const { customer, project, wallet } = await newCustomer("deli").catch((thrown) => repository.close().then(() => Promise.reject(thrown)));
+  const { page } = customer;
   const webhook = { url: "", secret: "" };
   let address = "";
   let beforeTheDrop = "";
