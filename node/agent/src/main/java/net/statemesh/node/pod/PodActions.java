@@ -160,6 +160,11 @@ final class PodActions {
             throw new ActionFailed(Fence.REASON, Fence.MESSAGE, null);
         }
         Container container = target.container(action.container());
+        // The first restart has no delay.
+        if (action.restartStep() > 1) {
+            node.events()
+                    .warning(target.pod(), "BackOff", "Back-off restarting failed container " + container.getName());
+        }
         PodFields fields = new PodFields(target.pod(), target.podIp(), node.hostIp(), node.capacity());
         PodSandboxConfig sandbox = config(target.pod(), attempt(target));
         String id = null;

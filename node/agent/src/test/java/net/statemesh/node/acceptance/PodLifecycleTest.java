@@ -63,6 +63,7 @@ class PodLifecycleTest extends AgentFixture {
         assertThat(kubelet.get("/containerLogs/default/crash/main?previous=true")
                         .body())
                 .isEqualTo("attempt\n");
+        await().atMost(SOON).until(() -> api.reasons(uid).contains("BackOff"));
     }
 
     @Test
