@@ -54,12 +54,14 @@ build_without_lint() { run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am 
 # usage: lint [MAVEN_ARG...]   checks the format, and compiles the sources and tests with Error Prone and NullAway
 # Tests and packaging reuse its classes.
 lint() {
-  local stamps=$root/.build/lint status=0
+  local stamps=$root/.build/lint status=0 compiler=''
   mkdir -p "$stamps"
+  # The first run checks every source, which takes long enough to repay the JVM's optimizing compiler.
+  [ -e "$stamps/ended" ] || compiler=-XX:TieredStopAtLevel=4
   rm -rf "$stamps/passed" "$root/product/launcher/target/lib"
   delete_classes_newer_than "$stamps/ended"
   touch "$stamps/started"
-  run_mvn package -Plint -T 1C -DskipTests "$@" | maven_progress >&2 || status=$?
+  MAVEN_OPTS="$compiler ${MAVEN_OPTS:-}" run_mvn package -Plint -T 1C -DskipTests "$@" | maven_progress >&2 || status=$?
   touch "$stamps/ended"
   [ "$status" = 0 ] || return "$status"
   [ $# -gt 0 ] || mv "$stamps/started" "$stamps/passed"
