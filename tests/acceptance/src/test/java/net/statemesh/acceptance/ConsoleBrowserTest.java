@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
     /** A scenario waits for several builds and restores, and must be able to report the one that times out. */
-    private static final Duration SCENARIO_LIMIT = Duration.ofMinutes(30);
+    private static final Duration SCENARIO_LIMIT = Duration.ofMinutes(20);
 
     @Override
     EmbeddedZone start() {
