@@ -63,6 +63,15 @@ scenario("the administrator manages users, quotas, sign-in settings and nodes", 
     equal(await kubectl("get", "node", "node-2", "-o", "jsonpath={.spec.unschedulable}"), "");
   });
 
+  await step("each node has a reputation", async () => {
+    await administrator.link("Reputation").click();
+    await administrator.link("node-1").waitFor();
+    await administrator.inspect("reputation");
+    await administrator.link("node-1").click();
+    await page.getByRole("heading", { name: "node-1", exact: true }).waitFor();
+    await administrator.inspect("reputation-node");
+  });
+
   await step("the CLI download and every link to the documentation work", async () => {
     const archive = `${consoleFolder}/statemesh-cli.zip`;
     const isOffered = existsSync(archive);

@@ -60,6 +60,10 @@ scenario("a new customer deploys a repository with a database, pushes, drops a t
       await awaitState("Ready");
       await customer.inspect("git-database");
       await sql("create table orders as select 'bread' as item;", /SELECT.1/);
+      for (const tab of ["Logs", "Metrics"]) {
+        await customer.link(tab).click();
+        await customer.inspect(`git-database-${tab.toLowerCase()}`);
+      }
     });
 
     await step("the first build of a private repository continues after its tab has closed", async () => {
