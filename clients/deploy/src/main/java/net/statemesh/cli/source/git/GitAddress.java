@@ -27,7 +27,9 @@ public record GitAddress(String url, String ref, String folder, String user, Str
             "(?i)(https?://)(?:([^/:#]*)(?::([^/#]*))?@)?([\\w.-]+(?::\\d+)?|\\[[\\da-f:]+](?::\\d+)?)(/[^?@\\s]*)");
     private static final Pattern OTHER = Pattern.compile(
             "(?:ssh|git|file)://(?:[\\w.-]+@)?(?!-)[^@?]+|(?:[\\w.][\\w.-]*@)?\\w[\\w.-]*:(?!//|:)[^@?]+|[^:@-][^:]*|\\.{0,2}/.*");
-    private static final Pattern FRAGMENT = Pattern.compile("((?:\\w[^\\s:~^?*\\[\\\\]*)?)(?::(.*))?");
+
+    /** Git would take a leading hyphen for an option, and a leading plus sign for part of a refspec. */
+    private static final Pattern FRAGMENT = Pattern.compile("((?![-+./])[^\\s:~^?*\\[\\\\]*)(?::(.*))?");
 
     /** Parses an address. Errors never quote it, because any part of a malformed address could be the password. */
     public static GitAddress parse(String text) {
@@ -99,7 +101,7 @@ public record GitAddress(String url, String ref, String folder, String user, Str
     private static StateMeshException malformed() {
         return new StateMeshException(
                 CliErrors.USAGE,
-                "--git is not a valid address: the accepted values are https://[USER:PASSWORD@]HOST/PATH, ssh://HOST/PATH, USER@HOST:PATH and a folder, each with #REF, #REF:FOLDER or #:FOLDER.",
+                "The repository's address is not valid: the accepted values are https://[USER:PASSWORD@]HOST/PATH, ssh://HOST/PATH, USER@HOST:PATH and a folder, each with #REF, #REF:FOLDER or #:FOLDER.",
                 List.of("it is not shown, as it may have a password in it"),
                 List.of("in a password, write / as %2F, # as %23 and % as %25"));
     }

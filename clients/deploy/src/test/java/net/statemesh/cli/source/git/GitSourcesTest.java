@@ -46,15 +46,23 @@ class GitSourcesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "https://me:a/hush@git.example/shop", "https://me:1/hush@git.example/shop",
-                        "https://me:1#hush@git.example/shop", "https://me:hush%@git.example/shop",
-                "https://me:hush%0A@git.example/shop", "https://git.example/shop?token=hush",
-                        "ssh://me:hush@git.example/shop", "me:hush@git.example/shop",
-                "ext::sh -c hush", "--upload-pack=hush", "shop#--upload-pack=hush", ""
+                "https://me:a/hush@git.example/shop",
+                "https://me:1/hush@git.example/shop",
+                "https://me:1#hush@git.example/shop",
+                "https://me:hush%@git.example/shop",
+                "https://me:hush%0A@git.example/shop",
+                "https://git.example/shop?token=hush",
+                "ssh://me:hush@git.example/shop",
+                "me:hush@git.example/shop",
+                "ext::sh -c hush",
+                "--upload-pack=hush",
+                "shop#--upload-pack=hush",
+                "shop#+hush",
+                ""
             })
     void aMalformedAddressIsRefusedWithoutBeingQuoted(String text) {
         assertThatThrownBy(() -> GitAddress.parse(text))
-                .hasMessageStartingWith("--git is not a valid address")
+                .hasMessageStartingWith("The repository's address is not valid")
                 .hasMessageNotContaining("hush");
     }
 
@@ -219,14 +227,15 @@ class GitSourcesTest {
         assertThat(git.attempt("--git-dir=missing", "log").errors()).contains("fatal: not a git repository");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"größe", "修正", "#38-fix", "@team/fix", "$(id)"})
     @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
-    void branchesAndPathsMayHaveNonAsciiNames() throws Exception {
+    void branchesAndPathsMayHaveUnusualNames(String branch) throws Exception {
         Repository shop = Repository.in(top.resolve("shop"));
         shop.commit("büro/価格", "text");
-        shop.git("branch", "größe");
+        shop.git("branch", branch);
 
-        GitCheckout checkout = fetch(shop.folder() + "#größe:büro");
+        GitCheckout checkout = fetch(shop.folder() + "#" + branch + ":büro");
 
         assertThat(checkout.folder().resolve("価格")).hasContent("text");
         assertThat(checkout.subject()).isEqualTo("büro/価格");
