@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseNames;
@@ -37,7 +38,9 @@ import picocli.CommandLine.Parameters;
         })
 final class Connect extends DatabaseVerb {
     /** The agent keeps a valid password in this file. */
-    private static final String REDIS_CLIENT = "REDISCLI_AUTH=$(cat /tmp/database/password) exec redis-cli \"$@\"";
+    private static final String REDIS_CLIENT = "REDISCLI_AUTH=$(cat /tmp/database/password) exec redis-cli -e \"$@\"";
+
+    private static final int EXIT_KILLED = 137;
 
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments for the client, after --.")
     private List<String> arguments = new ArrayList<>();
@@ -75,10 +78,26 @@ final class Connect extends DatabaseVerb {
             return 0;
         }
         try {
-            return runClient(databases, database);
+            int exitCode = runClient(databases, database);
+            explanation(database, exitCode).ifPresent(console::progress);
+            return exitCode;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Explains a failure whose cause the client cannot know. The status does not prevent the attempt, because it can be
+     * out of date while the master is down.
+     */
+    static Optional<String> explanation(DatabaseView database, int exitCode) {
+        String advice = " Run `statemesh databases info " + database.name() + "`.";
+        if (exitCode == EXIT_KILLED) {
+            return Optional.of("The session has ended, because the server was stopped or ran out of memory." + advice);
+        }
+        return exitCode == 0 || database.isReady()
+                ? Optional.empty()
+                : Optional.of(("The database is not ready. " + database.message()).strip() + advice);
     }
 
     private String address(ProjectDatabases databases, DatabaseView database) {

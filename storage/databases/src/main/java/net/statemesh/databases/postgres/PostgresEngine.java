@@ -26,7 +26,8 @@ public final class PostgresEngine implements Engine {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(AgentContract.GRACE_SECONDS - 10);
     private static final String DISK_FULL =
             "The volume is almost full, so the database is read-only. Increase its size, or run"
-                    + " SET default_transaction_read_only = off and drop or truncate tables.";
+                    + " SET default_transaction_read_only = off and drop or truncate tables."
+                    + " Writes resume shortly after there is enough free space.";
 
     private static final String END_WRITERS =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_xid IS NOT NULL AND usename <> 'postgres'";

@@ -111,6 +111,10 @@ class OutsideClientsTest {
         eventually(() -> assertThat(redis(first, "ping").all()).contains("WRONGPASS"));
 
         assertThat(owner.ok("databases", "connect", "cache", "-c", "GET color")).contains("green");
+        assertThat(owner.statemesh("databases", "connect", "cache", "--", "INCR", "color")
+                        .all())
+                .startsWith("exit 1")
+                .contains("not an integer");
 
         String folder = setup.outsideBucket().secureUrl("/" + customer.name());
         volumes("backup", "db-cache", "--to", folder);
