@@ -160,8 +160,7 @@ final class PodActions {
             throw new ActionFailed(Fence.REASON, Fence.MESSAGE, null);
         }
         Container container = target.container(action.container());
-        // The first restart has no delay.
-        if (action.restartStep() > 1) {
+        if (Restarts.delay(action.restartStep()).isPositive()) {
             node.events()
                     .warning(target.pod(), "BackOff", "Back-off restarting failed container " + container.getName());
         }

@@ -54,6 +54,11 @@ record ServerWorkload(KubernetesClient client, ZoneCache cache, String project) 
             return new Credentials(
                     token, HexFormat.of().formatHex(Revision.sha256(mounted.getBytes(StandardCharsets.UTF_8)), 0, 4));
         }
+
+        @Override
+        public String toString() {
+            return "Credentials[restartNonce=" + restartNonce + "]";
+        }
     }
 
     Optional<Application> application() {

@@ -20,7 +20,6 @@ import java.util.function.UnaryOperator;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.folder.FileModes;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,7 +228,6 @@ class GitSourcesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"größe", "修正", "#38-fix", "@team/fix", "$(id)"})
-    @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
     void branchesAndPathsMayHaveUnusualNames(String branch) throws Exception {
         Repository shop = Repository.in(top.resolve("shop"));
         shop.commit("büro/価格", "text");
