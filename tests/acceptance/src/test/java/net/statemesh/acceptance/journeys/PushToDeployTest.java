@@ -15,15 +15,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import net.statemesh.acceptance.Actor;
 import net.statemesh.acceptance.InternetGit;
+import net.statemesh.acceptance.InternetRegistry;
+import net.statemesh.acceptance.Shell;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Webhooks and polls for a private repository, in a zone on upstream Kubernetes. */
+/** Webhooks and polls for a private repository, and images of a private registry, in a zone on upstream Kubernetes. */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PushToDeployTest {
@@ -207,6 +211,50 @@ class PushToDeployTest {
         } finally {
             owner.kubectl("delete", "sources", "direct", "moved");
             server.stop(0);
+        }
+    }
+
+    @Test
+    void privateImageRunsOnlyWithTheRightLogin(@TempDir Path files) {
+        try (InternetRegistry registry = new InternetRegistry(files)) {
+            String image = registry.pushWebServer();
+            // The nodes would trust a public CA without this step.
+            for (String node : setup.zone().nodes()) {
+                Path trusted = setup.zone()
+                        .folder()
+                        .resolve("nodes/" + node + "/etc/statemesh/node/registries/" + registry.host());
+                owner.run(
+                                "install",
+                                "-Dt",
+                                trusted.toString(),
+                                registry.authority().toString())
+                        .succeeded();
+            }
+            String login = "--registry-login=" + InternetRegistry.USER + "@" + registry.host();
+            Function<String, Shell.Result> deploy = password -> owner.shell()
+                    .with("STATEMESH_REGISTRY_PASSWORD", password)
+                    .run(
+                            owner.program(),
+                            "deploy",
+                            "private",
+                            "--image",
+                            image,
+                            "--port=8080",
+                            login,
+                            Shell.LONG_TIMEOUT);
+            try {
+                assertThat(deploy.apply("mistyped").all())
+                        .contains("SM-ROLLOUT-001", "401")
+                        .doesNotContain("mistyped");
+
+                deploy.apply(InternetRegistry.PASSWORD).succeeded();
+                Journey.awaitReplicas(owner, "private", 1);
+            } finally {
+                owner.ok("apps", "delete", "private", "--yes");
+            }
+            eventually(() -> assertThat(
+                            owner.kubectl("get", "secrets", "-o", "name").succeeded())
+                    .doesNotContain("private"));
         }
     }
 
