@@ -103,8 +103,8 @@ public final class TemplateCommands {
 
         @Override
         void run(TemplateCatalog catalog, Session session) {
-            catalog.add(Template.parse(
-                            name, Manifests.text(file, session.environment().in(), YamlTree.MAX_CHARS)))
+            String text = Manifests.text(file, session.environment().in(), YamlTree.MAX_CHARS);
+            catalog.add(Template.parse(name, text, Manifests.source(file)))
                     .forEach(note -> session.console().progress("  ! " + note));
             session.console().done("added  template " + name);
         }

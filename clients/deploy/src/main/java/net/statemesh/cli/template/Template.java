@@ -31,8 +31,10 @@ import net.statemesh.machine.Json;
  *
  * @param notes what to do after the first deploy
  * @param secrets the variables that get a random value for each instance
+ * @param source the name of the file in error messages
  */
-public record Template(String name, String title, String description, String notes, List<String> secrets, String text) {
+public record Template(
+        String name, String title, String description, String notes, List<String> secrets, String text, String source) {
     public static final int MAX_BYTES = 32 << 10;
 
     /** Stands for the name of an instance. Unlike a variable, it is also replaced in keys. */
@@ -48,11 +50,16 @@ public record Template(String name, String title, String description, String not
 
     /** Reads the description, and throws if it is invalid. {@link #check} validates the services. */
     public static Template parse(String name, String text) {
+        return parse(name, text, name + ".yaml");
+    }
+
+    /** Reads a template from the file that errors call {@code source}. */
+    public static Template parse(String name, String text, String source) {
         checkName(name);
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw invalid(name, List.of("it must be at most " + (MAX_BYTES >> 10) + " KiB"));
         }
-        List<YamlTree> documents = YamlTree.parse(text, name + ".yaml");
+        List<YamlTree> documents = YamlTree.parse(text, source);
         if (documents.size() != 1) {
             throw invalid(name, List.of("it must be one YAML document"));
         }
@@ -78,7 +85,8 @@ public record Template(String name, String title, String description, String not
                         .map(JsonNode::asText)
                         .distinct()
                         .toList(),
-                text);
+                text,
+                source);
     }
 
     private static List<String> headerFaults(JsonNode header) {
@@ -140,13 +148,16 @@ public record Template(String name, String title, String description, String not
         variables.put(
                 "PUBLIC_URL",
                 zone.httpsUrl("$(" + EnvVariable.INGRESS_DOMAIN + ")").replaceFirst("/$", ""));
-        String file = name + ".yaml";
+        // An upload has only relative paths.
+        String file = PlanText.printable(source).replaceFirst(".*[/\\\\](?=.)", "");
         byte[] content = text.replace(INSTANCE, instance).getBytes(StandardCharsets.UTF_8);
         return new Upload(Map.of(file, content), Set.of(), variables).files(List.of(file));
     }
 
     public ObjectNode document() {
-        return Json.tree(this);
+        ObjectNode document = Json.tree(this);
+        document.remove("source");
+        return document;
     }
 
     private static StateMeshException invalid(String name, List<String> faults) {

@@ -114,6 +114,21 @@ class TemplateTest {
                                 e -> assertThat(e.evidence().toString()).contains(fault)));
     }
 
+    @Test
+    void errorsNameTheFileThatWasRead() {
+        for (String mistake : List.of("    ports: [", "    privileged: true")) {
+            Map.of("../drafts/mine.yml", "mine.yml", "standard input", "standard input")
+                    .forEach((source, shown) -> assertThatThrownBy(
+                                    () -> Template.parse("notes", VALID + mistake, source)
+                                            .check(ZONE, true))
+                            .isInstanceOfSatisfying(
+                                    StateMeshException.class,
+                                    e -> assertThat(e.getMessage() + e.evidence())
+                                            .contains(shown)
+                                            .doesNotContain("notes.yaml")));
+        }
+    }
+
     private static Template builtIn(String name) {
         return Template.parse(name, TemplateCatalog.builtIn(name));
     }
