@@ -54,10 +54,9 @@ class SettingsAndTemplatesTest {
         assertThat(owner.post(base + "/plan", first).at("/applications/0/change"))
                 .isEqualTo("unchanged");
 
-        catalog.add(Template.parse("notes", NOTES.replace("[API_KEY]", "[API_KEY, NEW_KEY]")));
         owner.delete(base + "/applications/first").expect(204);
         deploy(first);
-        assertThat(secrets("first")).containsEntry("API_KEY", key).containsKey("NEW_KEY");
+        assertThat(secrets("first")).containsEntry("API_KEY", key);
         assertThat(owner.post(base + "/plan", Map.of("template", "ghost", "name", "first"))
                         .expect(400)
                         .at("/message"))
@@ -68,6 +67,28 @@ class SettingsAndTemplatesTest {
 
         catalog.remove("notes");
         owner.post(base + "/plan", first).expect(404);
+    }
+
+    @Test
+    void deployingAgainNeitherAddsASecretNorChangesAnImage() {
+        TemplateCatalog catalog = new TemplateCatalog(admin);
+        catalog.add(Template.parse("diary", NOTES));
+        Map<String, String> request = Map.of("template", "diary", "name", "diary");
+        deploy(request);
+        deploy(Map.of("name", "diary", "image", "notes:2"));
+        JsonNode upgraded = spec("diary");
+
+        assertThat(owner.post(base + "/deploy", request).text()).contains("runs notes:2, but the template has notes:1");
+        String next = NOTES.replace("notes:1", "notes:2").replace("PLAIN_NAME", "OTHER_NAME");
+        catalog.add(Template.parse("diary", next.replace("[API_KEY]", "[API_KEY, NEW_KEY]")));
+        assertThat(owner.post(base + "/deploy", request).text()).contains("was created without NEW_KEY");
+        assertThat(secrets("diary")).containsOnlyKeys("API_KEY");
+        assertThat(spec("diary")).isEqualTo(upgraded);
+
+        catalog.add(Template.parse("diary", next));
+        deploy(request);
+        assertThat(spec("diary").toString()).contains("OTHER_NAME");
+        catalog.remove("diary");
     }
 
     @Test

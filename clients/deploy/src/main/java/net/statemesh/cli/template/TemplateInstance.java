@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.ZoneLookup;
@@ -26,6 +27,9 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.compose.Build;
 import net.statemesh.cli.compose.ComposeProject;
+import net.statemesh.cli.compose.Stack;
+import net.statemesh.cli.compose.Translation;
+import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.deploy.DeployFiles;
 import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.FileSettings;
@@ -48,33 +52,36 @@ public final class TemplateInstance implements DeployFiles {
         this.storeSecrets = storeSecrets;
     }
 
-    /** Generates the secrets that the instance lacks. Only a deploy stores them, and it fails if another was faster. */
+    /**
+     * Generates the secrets of a new instance. Only a deploy stores them, and it fails if another was faster.
+     * A template that would add a secret to an existing instance, or change one of its images, is refused.
+     */
     public static DeployRequest request(ApiClient api, String project, Template template, String name) {
-        String path = path(project, name);
-        Optional<JsonNode> stored = api.find(path);
-        stored.ifPresent(secret -> requireSameTemplate(secret, template, name));
-        Map<String, String> values = stored.map(TemplateInstance::values).orElseGet(TreeMap::new);
+        Optional<JsonNode> stored = api.find(path(project, name));
+        ZoneSettings zone = ZoneLookup.settings(api);
+        if (stored.isPresent()) {
+            requireSameTemplate(stored.get(), template, name);
+            Map<String, String> values = values(stored.get());
+            requireSecrets(values, template, name);
+            DeployFiles files = template.files(name, values, zone);
+            Stack stack = Translation.of(
+                    files.compose(), List.of(), null, zone, ZoneLookup.isEmbedded(api), (service, _) -> service);
+            stack.workloads()
+                    .forEach(workload -> api.find(ApiPaths.application(project, workload.name()))
+                            .ifPresent(application -> requireSameImage(application, workload)));
+            return DeployRequest.files(files, FileSettings.DEFAULT);
+        }
+        Map<String, String> values = new TreeMap<>();
         ObjectNode secret = TokenAccounts.object("v1", "Secret", PREFIX + name);
         secret.withObject("/metadata/labels").put(LABEL, template.name());
-        stored.ifPresent(
-                found -> secret.withObject("/metadata").set("resourceVersion", found.at("/metadata/resourceVersion")));
         for (String variable : template.secrets()) {
-            if (!values.containsKey(variable)) {
-                String value = generate();
-                values.put(variable, value);
-                secret.withObject("/data").put(variable, value.getBytes(StandardCharsets.UTF_8));
-            }
+            String value = generate();
+            values.put(variable, value);
+            secret.withObject("/data").put(variable, value.getBytes(StandardCharsets.UTF_8));
         }
-        Runnable store = () -> {
-            if (stored.isEmpty()) {
-                api.create(ApiPaths.secrets(project), secret);
-            } else if (secret.has("data")) {
-                api.mergePatch(path, secret);
-            }
-        };
+        Runnable store = () -> api.create(ApiPaths.secrets(project), secret);
         return DeployRequest.files(
-                new TemplateInstance(template.files(name, values, ZoneLookup.settings(api)), store),
-                FileSettings.DEFAULT);
+                new TemplateInstance(template.files(name, values, zone), store), FileSettings.DEFAULT);
     }
 
     /** Returns the generated values of an instance, sorted by name. */
@@ -94,6 +101,33 @@ public final class TemplateInstance implements DeployFiles {
                     "The name '" + name + "' belongs to an instance of the template '" + other + "'.",
                     "choose another name",
                     "after you have deleted its applications and volumes: kubectl delete secret " + PREFIX + name);
+        }
+    }
+
+    private static void requireSecrets(Map<String, String> values, Template template, String name) {
+        List<String> missing = template.secrets().stream()
+                .filter(secret -> !values.containsKey(secret))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "The instance '" + name + "' was created without " + String.join(", ", missing)
+                            + ". A new value could reset an account or make encrypted data unreadable.",
+                    "to update only the image: statemesh deploy " + name + " --image REF",
+                    "to apply the template, add the values that the application uses to the Secret " + PREFIX + name);
+        }
+    }
+
+    private static void requireSameImage(JsonNode application, Workload workload) {
+        String current = application.at("/spec/containers/0/image").asText();
+        String wanted = workload.spec().containers().getFirst().image();
+        if (workload.build() == null && !current.equals(wanted)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "The application '" + workload.name() + "' runs " + current + ", but the template has " + wanted
+                            + ". Another version could damage its data.",
+                    "if that is a supported upgrade, back up the data and run this first: statemesh deploy "
+                            + workload.name() + " --image " + wanted);
         }
     }
 
