@@ -32,8 +32,23 @@ services:
         if [ -e /tmp/admin-ready ]; then exit 0; fi
         admins=$$(su-exec git gitea admin user list --admin)
         if ! echo "$$admins" | grep -Eq '^[0-9]+ '; then
-          su-exec git gitea admin user create --admin --username gitea_admin \
-            --email admin@example.com --password "$$ADMIN_PASSWORD"
+          # The command accepts a password only as an argument, so it generates one, which the API then replaces.
+          (umask 077 && touch /data/admin-pending)
+          su-exec git gitea admin user create --admin --username gitea_admin --email admin@example.com \
+            --random-password --random-password-length 32 --must-change-password=false >/data/admin-pending
+        fi
+        replace_password() {
+          curl -fsS -o /dev/null -X PATCH -K - http://127.0.0.1:3000/api/v1/admin/users/gitea_admin <<CURL
+        user = "gitea_admin:$$1"
+        header = "Content-Type: application/json"
+        data = "{\"source_id\": 0, \"login_name\": \"gitea_admin\", \"password\": \"$$ADMIN_PASSWORD\"}"
+        CURL
+        }
+        if [ -e /data/admin-pending ]; then
+          temporary=$$(sed -n -e 's/["\\]/\\&/g' -e "s/^generated random password is '\(.*\)'/\1/p" /data/admin-pending)
+          # An interrupted check may have replaced the password already.
+          replace_password "$$temporary" || replace_password "$$ADMIN_PASSWORD"
+          rm /data/admin-pending
         fi
         touch /tmp/admin-ready
       interval: 10s
