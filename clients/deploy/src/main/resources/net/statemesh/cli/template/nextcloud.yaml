@@ -9,6 +9,16 @@ services:
   ${INSTANCE}:
     image: nextcloud:34-apache
     restart: always
+    # After an interrupted installation, the image would serve the installer, which must not become public.
+    entrypoint: [/bin/sh, -ec]
+    command:
+      - |
+        NEXTCLOUD_UPDATE=1 /entrypoint.sh true
+        if ! grep -Eq "'installed' *=> *true" /var/www/html/config/config.php; then
+          echo 'The installation is incomplete, so the web server does not start.' >&2
+          exit 1
+        fi
+        exec /entrypoint.sh apache2-foreground
     ports:
       - {target: 80, app_protocol: http}
     depends_on:
@@ -28,7 +38,6 @@ services:
     mem_limit: 1024m
     mem_reservation: 512m
     healthcheck:
-      # After an interrupted installation, the image serves the installer, which must not become public.
       test: |
         curl -fsS http://127.0.0.1/status.php | grep -q '"installed":true'
       interval: 10s

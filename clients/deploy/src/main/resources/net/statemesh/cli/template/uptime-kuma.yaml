@@ -9,6 +9,35 @@ services:
   ${INSTANCE}:
     image: louislam/uptime-kuma:2
     restart: always
+    # The setup uses a temporary server on the loopback address. The public port opens only after it has succeeded.
+    entrypoint: [/usr/bin/dumb-init, --, /bin/sh, -ec]
+    command:
+      - |
+        set_up() {
+          node --input-type=module <<'JS'
+        import {io} from "socket.io-client";
+        setTimeout(() => { throw new Error("The setup API did not respond"); }, 20000);
+        const socket = io("http://127.0.0.1:18080", {transports: ["websocket"]});
+        // The server ignores requests until it has sent this event.
+        await new Promise((resolve) => socket.once("info", resolve));
+        if ((await socket.emitWithAck("needSetup")) !== false) {
+          const result = await socket.emitWithAck("setup", "admin", process.env.ADMIN_PASSWORD);
+          if (!result.ok) throw new Error("The administrator was not created: " + result.msg);
+        }
+        process.exit(0);
+        JS
+        }
+        UPTIME_KUMA_HOST=127.0.0.1 UPTIME_KUMA_PORT=18080 node server/server.js &
+        server=$$!
+        trap 'kill $$server; wait; exit 1' TERM
+        until curl -fs -o /dev/null http://127.0.0.1:18080/ && set_up; do
+          kill -0 $$server
+          sleep 2
+        done
+        kill $$server
+        wait
+        unset ADMIN_PASSWORD
+        exec node server/server.js
     ports:
       - {target: 3001, app_protocol: http}
     environment:
@@ -20,26 +49,9 @@ services:
     mem_limit: 512m
     mem_reservation: 256m
     healthcheck:
-      # Public requests arrive only after this check has passed, so it creates the administrator first.
-      test: |
-        set -e
-        curl -fsS -o /dev/null http://127.0.0.1:3001/
-        if [ -e /tmp/admin-ready ]; then exit 0; fi
-        node --input-type=module <<'JS'
-        import {io} from "socket.io-client";
-        setTimeout(() => { throw new Error("The setup API did not respond"); }, 20000);
-        const socket = io("http://127.0.0.1:3001", {transports: ["websocket"]});
-        // The server ignores requests until it has sent this event.
-        await new Promise((resolve) => socket.once("info", resolve));
-        if ((await socket.emitWithAck("needSetup")) !== false) {
-          const result = await socket.emitWithAck("setup", "admin", process.env.ADMIN_PASSWORD);
-          if (!result.ok) throw new Error("The administrator was not created: " + result.msg);
-        }
-        process.exit(0);
-        JS
-        touch /tmp/admin-ready
+      test: curl -fsS -o /dev/null http://127.0.0.1:3001/
       interval: 10s
-      timeout: 30s
+      timeout: 5s
       start_period: 2m
 
 volumes:
