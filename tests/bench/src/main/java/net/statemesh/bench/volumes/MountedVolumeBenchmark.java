@@ -19,7 +19,7 @@ import net.statemesh.storage.head.VolumeKey;
  * replicas. It needs root, and Debian's fio, postgresql, ceph-mon, ceph-osd, ceph-common and qemu-block-extra.
  */
 public final class MountedVolumeBenchmark implements Benchmark {
-    private static final boolean HAS_CEPH = !Boolean.getBoolean("statemesh.bench.volumes.without-ceph");
+    private static final String WITHOUT_CEPH = "statemesh.bench.volumes.without-ceph";
     private static final long VOLUME_BYTES = 2L << 30;
     private static final String VOLUME = "volume";
     private static final int SECONDS = 3;
@@ -44,7 +44,7 @@ public final class MountedVolumeBenchmark implements Benchmark {
             zone.stage(1, VOLUME, key, folder.resolve("mounted"));
             parts.keep(() -> zone.unstage(1, VOLUME, folder.resolve("mounted")));
             mounts.put("disk", Files.createDirectory(folder.resolve("disk")));
-            if (HAS_CEPH) {
+            if (!Boolean.getBoolean(WITHOUT_CEPH)) {
                 mounts.put("ceph", CephImage.mount(folder.resolve("ceph"), VOLUME_BYTES, parts));
             }
             pgbench(out, mounts, zone);
