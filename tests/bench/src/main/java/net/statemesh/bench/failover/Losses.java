@@ -94,6 +94,7 @@ final class Losses {
         out.figure(name + "-detection-p50", percentile(detection, 0.5), "ms");
         out.figure(name + "-detection-p99", percentile(detection, PERCENTILE), "ms");
         out.figure(name + "-replaced-p50", percentile(replacement, 0.5), "ms");
+        out.figure(name + "-replaced-p95", percentile(replacement, 0.95), "ms");
         out.figure(name + "-replaced-p99", percentile(replacement, PERCENTILE), "ms");
         out.figure(name + "-requests", requests.outcomes().size(), "requests");
         out.figure(name + "-failed-between-loss-and-verdict", inside, "requests");
