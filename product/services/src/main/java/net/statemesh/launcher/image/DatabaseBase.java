@@ -8,8 +8,29 @@ import java.util.List;
 /** The layers that the images of all database engines share: the agent, and a shell. */
 final class DatabaseBase {
     private static final List<String> APPLETS = List.of(
-            "cat", "cp", "date", "df", "du", "env", "grep", "head", "kill", "less", "ls", "mkdir", "mv", "ps", "rm",
-            "sed", "sh", "sleep", "sync", "tail", "tar", "vi");
+            "cat",
+            "cp",
+            "date",
+            "df",
+            "du",
+            "env",
+            "fallocate",
+            "grep",
+            "head",
+            "kill",
+            "less",
+            "ls",
+            "mkdir",
+            "mv",
+            "ps",
+            "rm",
+            "sed",
+            "sh",
+            "sleep",
+            "sync",
+            "tail",
+            "tar",
+            "vi");
 
     private DatabaseBase() {}
 

@@ -160,7 +160,7 @@ public final class PostgresEngine implements Engine {
         if (!volume.space().hasSpare()) {
             Optional.ofNullable(archiver).ifPresent(Archiver::yieldSpace);
         } else if (running != null) {
-            volume.growReserve();
+            volume.allocateReserve();
         }
         Space space = volume.space();
         boolean wasReadOnly = readOnly;

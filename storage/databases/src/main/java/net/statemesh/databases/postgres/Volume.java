@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.databases.postgres;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,17 +93,16 @@ final class Volume {
         Files.deleteIfExists(file("reserve"));
     }
 
-    /** Grows the reserve by one step, which is too short to delay the server's commits. */
-    void growReserve() throws IOException {
-        if (file("reserve").toFile().length() < Space.RESERVE_BYTES) {
-            try (FileOutputStream out = new FileOutputStream(file("reserve").toFile(), true)) {
-                byte[] block = new byte[64 << 10];
-                for (long written = 0; written < Space.SEGMENT_BYTES; written += block.length) {
-                    out.write(block);
-                }
-                // The reserve is needed after a power loss, which would discard unsynced blocks.
-                out.getFD().sync();
-            }
+    /** Allocates the reserve without writing it, so that no data has to reach the replicas. */
+    void allocateReserve() throws IOException, InterruptedException {
+        Path reserve = file("reserve");
+        if (reserve.toFile().length() < Space.RESERVE_BYTES) {
+            Programs.run(
+                    Programs.isolated(
+                            List.of("fallocate", "-l", Long.toString(Space.RESERVE_BYTES), reserve.toString())),
+                    Programs.SHORT);
+            // The reserve is needed after a power loss, which would discard an unsynced allocation.
+            AtomicFile.sync(reserve);
         }
     }
 }

@@ -20,6 +20,10 @@ final class DatabasesJourney extends Journey implements Journey.WithFinish {
     void perform() throws IOException {
         shop.run("create", "--size=1Gi", "--memory=256Mi").sql("create table orders (id int primary key)");
         shop.deployClient("till", "sleep 1000000 & wait");
+        // The reserve for crash recovery must occupy its blocks.
+        eventually(() -> assertThat(exec(owner(), shop.server(), "du -m /data/postgres/reserve")
+                        .succeeded())
+                .startsWith("48\t"));
     }
 
     /** Each check also adds an order, which the next one must find. */
