@@ -3,13 +3,16 @@ package net.statemesh.zone.binding;
 
 import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.Optional;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.scheduler.Decision;
 import net.statemesh.zone.scheduler.PodRequest;
@@ -55,6 +58,13 @@ public final class Bindings {
                 .endTarget()
                 .build();
         client.raw("/api/v1/namespaces/" + namespace + "/pods/" + name + "/binding", "POST", binding);
+    }
+
+    Optional<PersistentVolumeClaim> claim(ObjectKey key) {
+        return Optional.ofNullable(client.persistentVolumeClaims()
+                .inNamespace(key.namespace())
+                .withName(key.name())
+                .get());
     }
 
     void bound(Pod pod, Decision decision) {

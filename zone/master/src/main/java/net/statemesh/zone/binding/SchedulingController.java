@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.election.Seats;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.plan.workload.Metadata;
+import net.statemesh.zone.queue.WorkQueue;
+import net.statemesh.zone.queue.Workers;
 import net.statemesh.zone.scheduler.PodRequest;
 import net.statemesh.zone.scheduler.SchedulingCore;
 import net.statemesh.zone.scheduler.Step;
@@ -53,12 +56,15 @@ public final class SchedulingController implements AutoCloseable {
     private static final Duration LOAD_INTERVAL = Duration.ofSeconds(30);
     private static final Logger LOG = LoggerFactory.getLogger(SchedulingController.class);
 
+    private static final int CLAIM_WORKERS = 4;
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
 
     private final ZoneCache cache;
     private final Seats seats;
     private final Set<String> names;
     private final StepWriters writers;
+    private final ClaimGate claims;
+    private final Workers<ObjectKey> claimWorkers;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final SchedulingCore core = new SchedulingCore();
@@ -86,6 +92,14 @@ public final class SchedulingController implements AutoCloseable {
         this.seats = seats;
         this.names = alone ? Set.of(SystemNames.SCHEDULER, DEFAULT_SCHEDULER) : Set.of(SystemNames.SCHEDULER);
         this.writers = new StepWriters(cache, bindings, this::failed, this::notReported, this::notEvicted);
+        WorkQueue<ObjectKey> waitingForClaims = new WorkQueue<>();
+        this.claims = new ClaimGate(
+                waitingForClaims,
+                key -> pending(key.toString()),
+                bindings::claim,
+                this::claimsReleased,
+                InstantSource.system());
+        this.claimWorkers = Workers.start("claims", CLAIM_WORKERS, waitingForClaims, claims::check);
         cache.applications().addEventHandler(ChangeHandler.of(this::applicationChanged, this::applicationGone));
         cache.nodes().addEventHandler(ChangeHandler.of(this::nodeChanged, this::nodeGone));
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podGone));
@@ -212,10 +226,16 @@ public final class SchedulingController implements AutoCloseable {
         locked(() -> {
             core.bindFailed(pod, nowMillis());
             // The core ignores changes of the project while the pod is being bound.
-            Optional.ofNullable(cache.pods().getIndexer().getByKey(pod.key()))
-                    .filter(this::isOurs)
-                    .ifPresent(this::podChanged);
+            pending(pod.key()).ifPresent(this::podChanged);
         });
+    }
+
+    private void claimsReleased(ObjectKey pod) {
+        locked(() -> pending(pod.toString()).ifPresent(this::podChanged));
+    }
+
+    private Optional<Pod> pending(String key) {
+        return Optional.ofNullable(cache.pods().getIndexer().getByKey(key)).filter(this::isOurs);
     }
 
     private void notReported(PodRequest pod) {
@@ -251,17 +271,24 @@ public final class SchedulingController implements AutoCloseable {
 
     private void podChanged(Pod pod) {
         if (isOurs(pod)) {
-            PodRequest wanted = request(pod);
-            String nominated = pod.getStatus() == null ? null : pod.getStatus().getNominatedNodeName();
-            locked(() -> core.want(wanted, nominated, nowMillis()));
+            // Another cluster's storage classes may provision a volume only after its pod has been bound.
+            (cache.isDedicatedCluster() ? claims.admit(pod) : Optional.of(pod)).ifPresent(this::want);
         } else if (pod.getSpec().getNodeName() == null) {
             podGone(pod);
         } else {
+            claims.forget(pod);
             locked(() -> core.putPod(pod, nowMillis()));
         }
     }
 
+    private void want(Pod pod) {
+        PodRequest wanted = request(pod);
+        String nominated = pod.getStatus() == null ? null : pod.getStatus().getNominatedNodeName();
+        locked(() -> core.want(wanted, nominated, nowMillis()));
+    }
+
     private void podGone(Pod pod) {
+        claims.forget(pod);
         String uid = Objects.requireNonNullElse(pod.getMetadata().getUid(), "");
         locked(() -> core.removePod(uid, ObjectKey.of(pod).toString(), nowMillis()));
     }
@@ -319,6 +346,7 @@ public final class SchedulingController implements AutoCloseable {
     @Override
     public void close() {
         locked(() -> closed = true);
+        claimWorkers.close();
         try {
             var _ = loop.join(GRACE);
             writers.close(GRACE);
