@@ -104,19 +104,19 @@ final class Reconciliation {
         write(before.unknown(why));
     }
 
-    /** Returns whether it succeeded. Otherwise it waits for nodes, or the Volume's status gives the reason. */
-    boolean run(View zone, CopyPlacement placement) throws IOException, InterruptedException {
+    /** After a failure, the Volume's status gives the reason. */
+    Outcome run(View zone, CopyPlacement placement) throws IOException, InterruptedException {
         if (claim != null && !before.deletedAt().isEmpty() && volume.getSpec().purge()) {
             cancelPurge();
-            return true;
+            return Outcome.DONE;
         }
         if (claim != null && !claim.isMarkedForDeletion() && !ClaimedVolumes.isLabelledFor(claim, volume)) {
             update(ClaimedVolumes.labelledFor(claim, volume.getMetadata()), volume.getSpec());
-            return true;
+            return Outcome.DONE;
         }
         VolumeState state = (zone.find(id).isPresent() ? zone.find(id) : means.storage.find(id)).orElse(null);
         if (state == null && recover(zone)) {
-            return true;
+            return Outcome.DONE;
         }
         VolumeHealth health = state == null ? null : new VolumeHealth(state, zone, placement);
         if (claim == null && health != null && !health.usedOn().isEmpty()) {
@@ -126,12 +126,12 @@ final class Reconciliation {
             means.destroy(id);
             means.objects.client.resource(volume).delete();
             LOG.info("event=volume-destroyed volume={} claim={}/{} deletedAt={}", id, project, name, deletedAt);
-            return true;
+            return Outcome.DONE;
         }
         if (health == null && !before.copies().isEmpty()) {
             withoutCatalog(
                     "the volume is missing from the storage catalog, and its replicas remain on their nodes: statemesh status");
-            return false;
+            return Outcome.FAILED;
         }
         String complaint = "";
         boolean waitsForNodes = false;
@@ -153,7 +153,10 @@ final class Reconciliation {
         write(status.withTransfers(means.backups.progress(id).orElse(null), restoration.status()));
         restoration.stored();
         bind(state, status);
-        return complaint.isEmpty() && !waitsForNodes;
+        if (!complaint.isEmpty()) {
+            return Outcome.FAILED;
+        }
+        return waitsForNodes ? Outcome.WAITS_FOR_NODES : Outcome.DONE;
     }
 
     /** Returns whether the volume was taken over from a lost catalog. */

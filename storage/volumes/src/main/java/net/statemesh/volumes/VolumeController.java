@@ -59,7 +59,6 @@ import org.slf4j.event.Level;
 public final class VolumeController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeController.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
     private static final String ZONE = "zone";
 
@@ -163,7 +162,10 @@ public final class VolumeController implements AutoCloseable {
             String id = volume.getMetadata().getName();
             Optional<Volume> restored = zone.find(id).flatMap(state -> RestoredVolume.updated(volume, state));
             if (restored.isPresent()) {
-                begin(id, () -> objects.client.resource(restored.get()).update() != null);
+                begin(id, () -> {
+                    objects.client.resource(restored.get()).update();
+                    return Outcome.DONE;
+                });
                 continue;
             }
             begin(
@@ -176,7 +178,7 @@ public final class VolumeController implements AutoCloseable {
             if (quota.isOutdated()) {
                 begin("quota of " + project, () -> {
                     quota.update();
-                    return true;
+                    return Outcome.DONE;
                 });
             }
         }
@@ -206,7 +208,7 @@ public final class VolumeController implements AutoCloseable {
     }
 
     /** Creates the Volume for a claim, or recreates it if only the object was deleted. */
-    private boolean createVolume(PersistentVolumeClaim claim, String id, View zone) {
+    private Outcome createVolume(PersistentVolumeClaim claim, String id, View zone) {
         ObjectMeta meta = claim.getMetadata();
         Optional<PersistentVolume> bound = means.objects()
                 .persistent(id)
@@ -217,7 +219,7 @@ public final class VolumeController implements AutoCloseable {
                     .explain(
                             claim,
                             "spec.volumeName is '" + id + "': the accepted value is a deleted volume of this project");
-            return false;
+            return Outcome.FAILED;
         }
         Volume volume = new Volume();
         volume.setMetadata(ClaimedVolumes.labelledFor(
@@ -234,7 +236,7 @@ public final class VolumeController implements AutoCloseable {
         volume.setSpec(
                 new VolumeSpec(snapshots, bound.flatMap(Binding::backupOf).orElse(null), false));
         means.objects().client.resource(volume).create();
-        return true;
+        return Outcome.DONE;
     }
 
     /** Volumes of deleted projects are also kept for a week. A controller restart resets that period. */
@@ -255,19 +257,19 @@ public final class VolumeController implements AutoCloseable {
     }
 
     /** Does nothing while the previous task with this name is running or backing off. */
-    private void begin(String name, Callable<Boolean> work) {
+    private void begin(String name, Callable<Outcome> work) {
         running.computeIfAbsent(
                 name,
                 _ -> Thread.startVirtualThread(() -> {
                     try {
-                        Thread.sleep(attempt(name, work) ? Duration.ZERO : AFTER_FAILURE);
+                        Thread.sleep(attempt(name, work).pause());
                     } catch (InterruptedException e) {
                         LOG.trace("event=closed volume={}", name, e);
                     }
                 }));
     }
 
-    private static boolean attempt(String name, Callable<Boolean> work) {
+    private static Outcome attempt(String name, Callable<Outcome> work) {
         try {
             return work.call();
         } catch (Exception e) {
@@ -275,7 +277,7 @@ public final class VolumeController implements AutoCloseable {
                     && refusal.getCode() == HttpURLConnection.HTTP_CONFLICT;
             LOG.atLevel(wasOutdated ? Level.DEBUG : Level.WARN)
                     .log("event=not-reconciled volume={} cause=\"{}\"", name, e.toString());
-            return wasOutdated;
+            return wasOutdated ? Outcome.DONE : Outcome.FAILED;
         }
     }
 
