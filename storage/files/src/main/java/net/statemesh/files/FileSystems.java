@@ -78,7 +78,14 @@ public final class FileSystems {
         });
     }
 
-    static Label format(ObjectStore store, String passphrase) throws IOException {
+    /** A label with its decrypted keys. Deriving the passphrase's key takes seconds, so callers do it only once. */
+    record Unlocked(Label label, Keys keys) {
+        static Unlocked of(Label label, String passphrase) {
+            return new Unlocked(label, label.unlock(passphrase));
+        }
+    }
+
+    static Unlocked format(ObjectStore store, String passphrase) throws IOException {
         if (check(store) != BucketContent.FILE_SYSTEM) {
             if (!BackupName.list(store).isEmpty()) {
                 throw new StateMeshException(
@@ -87,11 +94,14 @@ public final class FileSystems {
                         List.of("nothing was changed"),
                         List.of("restore that object, or name another folder"));
             }
-            Label.create(Keys.generate(), passphrase, Label.ITERATIONS).write(store);
+            Keys keys = Keys.generate();
+            Label created = Label.create(keys, passphrase, Label.ITERATIONS);
+            created.write(store);
+            if (Label.read(store).equals(created)) {
+                return new Unlocked(created, keys);
+            }
         }
-        Label label = Label.read(store);
-        label.unlock(passphrase);
-        return label;
+        return Unlocked.of(Label.read(store), passphrase);
     }
 
     private static BucketContent check(ObjectStore store) throws IOException {

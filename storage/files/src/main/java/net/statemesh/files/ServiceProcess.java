@@ -33,6 +33,7 @@ import net.statemesh.files.store.Label;
 import net.statemesh.files.store.ObjectStore;
 import net.statemesh.files.store.S3Store;
 import net.statemesh.machine.Parts;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,16 +113,20 @@ final class ServiceProcess {
     private Keys unlock(ObjectStore store) throws IOException {
         Path homeFile = config.home().resolve("file-system.json");
         Home home = Files.exists(homeFile) ? ConfigFiles.read(homeFile, Home.class) : null;
-        Label label;
+        FileSystems.Unlocked unlocked;
         try {
-            if (home == null) {
-                label = config.rebuild() ? Label.read(store) : FileSystems.format(store, access.passphrase());
-            } else {
-                label = home.url().equals(access.url()) ? home.label() : Label.read(store);
-            }
+            unlocked = home == null && !config.rebuild()
+                    ? FileSystems.format(store, access.passphrase())
+                    : FileSystems.Unlocked.of(existingLabel(store, home), access.passphrase());
         } catch (IOException e) {
             throw FilesErrors.bucket(e);
         }
+        ConfigFiles.write(homeFile, new Home(access.url(), unlocked.label()));
+        return unlocked.keys();
+    }
+
+    private Label existingLabel(ObjectStore store, @Nullable Home home) throws IOException {
+        Label label = home != null && home.url().equals(access.url()) ? home.label() : Label.read(store);
         if (home != null && !home.label().equals(label)) {
             throw new StateMeshException(
                     FilesErrors.FORMAT,
@@ -130,9 +135,7 @@ final class ServiceProcess {
                     List.of("nothing was changed"),
                     List.of("correct the bucket URL"));
         }
-        Keys keys = label.unlock(access.passphrase());
-        ConfigFiles.write(homeFile, new Home(access.url(), label));
-        return keys;
+        return label;
     }
 
     record Home(String url, Label label) {}
