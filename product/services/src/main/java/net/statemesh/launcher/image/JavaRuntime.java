@@ -42,9 +42,15 @@ final class JavaRuntime {
 
     private JavaRuntime() {}
 
-    /** {@code JavaRuntime FOLDER}: links the runtime of the Debian package. */
+    /**
+     * {@code JavaRuntime FOLDER [--quick]} links the runtime of the Debian package, or with {@code --quick} the one that
+     * a checkout keeps for its service images.
+     */
     public static void main(String[] arguments) {
-        link(Product.running().javaHome(), Path.of(arguments[0]), SMALL);
+        link(
+                Product.running().javaHome(),
+                Path.of(arguments[0]),
+                List.of(arguments).contains("--quick") ? QUICK : SMALL);
     }
 
     /** The one that the product has brought along, else one that is linked into {@code folder}, which does not exist yet. */
@@ -54,7 +60,8 @@ final class JavaRuntime {
 
     /** Returns a slightly larger runtime in a fraction of the time, for an image that a user waits for. */
     static Path quickly(Product product, Path folder) {
-        return of(product, folder, QUICK);
+        Path packaged = product.root().resolve("runtime");
+        return Files.isDirectory(packaged) ? packaged : of(product, folder, QUICK);
     }
 
     private static Path of(Product product, Path folder, List<String> options) {
