@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import net.statemesh.launcher.shared.SharedProcess;
 
@@ -22,6 +23,10 @@ public record Product(Path root, Path javaHome, String classPath) {
 
     /** It needs few classes, and a process loads all classes of its cache, so it shares the smallest one. */
     private static final String SUPERVISOR = "supervisor";
+
+    /** The roles that use the cache of another role, which loads most of their classes. */
+    private static final Map<String, String> TRAINED_AS =
+            Map.of(SharedProcess.MACHINE.role(), "agent", "volume-controller", "storage");
 
     /** The product that this process was started from. */
     public static Product running() {
@@ -61,7 +66,7 @@ public record Product(Path root, Path javaHome, String classPath) {
 
     /** As in {@code bin/statemesh}, the roles without a cache of their own share the pages of one that is not relocated. */
     private List<String> cacheOptions(String role) {
-        Path own = root.resolve("aot").resolve((role.equals(SharedProcess.MACHINE.role()) ? "agent" : role) + ".aot");
+        Path own = root.resolve("aot").resolve(TRAINED_AS.getOrDefault(role, role) + ".aot");
         Path shared = own.resolveSibling(role.equals(SUPERVISOR) ? "tower.aot" : "controllers.aot");
         if (!cachesFit()) {
             return List.of();

@@ -81,12 +81,21 @@ public final class RehearsalZone {
                                 NODE,
                                 LOOPBACK + ":0")
                         .toJson());
-        keepStorageToItself(folder.node(NODE), freePort(gossip + 2));
+        keepStorageToItself(folder, api, freePort(gossip + 2));
+    }
+
+    static Path storageConfig(ZoneFolder folder) {
+        return folder.node(NODE).resolve("storage.json");
+    }
+
+    static Path controllerConfig(ZoneFolder folder) {
+        return folder.master().resolve("volumes.json");
     }
 
     /** The usual ports and folders may be those of a real node. */
-    private static void keepStorageToItself(Path node, int port) throws IOException {
-        Path file = node.resolve("storage.json");
+    private static void keepStorageToItself(ZoneFolder folder, int apiPort, int port) throws IOException {
+        Path node = folder.node(NODE);
+        Path file = storageConfig(folder);
         StorageConfig usual = net.statemesh.storage.wire.Json.read(Files.readAllBytes(file), StorageConfig.class);
         Voter self = new Voter(NODE, LOOPBACK + ":" + port, LOOPBACK + ":" + freePort(port + 1));
         PrivateFile.write(
@@ -102,6 +111,15 @@ public final class RehearsalZone {
                         usual.credentials(),
                         List.of(self),
                         "")));
+        if (Json.standard().readTree(Files.readAllBytes(controllerConfig(folder))) instanceof ObjectNode controller) {
+            controller
+                    .put("apiServer", "https://" + LOOPBACK + ":" + apiPort)
+                    .put("address", LOOPBACK + ":0")
+                    .put("statusAddress", LOOPBACK + ":0")
+                    .put("nodes", 2) // With fewer, the controller would refuse every claim.
+                    .set("voters", Json.tree(List.of(self)));
+            PrivateFile.write(controllerConfig(folder), Json.standard().writeValueAsBytes(controller));
+        }
     }
 
     private static void takeAnyKubeletPort(Path agentFile) throws IOException {
