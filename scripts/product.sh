@@ -16,7 +16,7 @@ has_changed_since() {
 }
 
 # Trains the AOT caches at the lowest priority, once for each packaged product. Until they exist, processes only start more slowly.
-# The training waits up to three minutes for the current command to end, so that it does not slow down the first `up`.
+# The training waits up to three minutes for the current command to end, so that it does not slow that command down.
 train_in_background() {
   [ -z "${STATEMESH_NO_TRAINING:-}" ] && [ -w "$product/aot" ] && [ ! -e "$product/aot/training.pid" ] || return 0
   (
@@ -37,12 +37,27 @@ stop_training() {
   flock --timeout 20 "$file" true || true
 }
 
+# usage: train_in_foreground [ROLE...]   The PID file keeps a training in the background from starting afterwards.
+train_in_foreground() {
+  stop_training
+  : >> "$product/aot/training.pid"
+  "$product_scripts/train" "$product" "$@"
+}
+
 # Trains the caches now, unless they are complete. Only root can train the agent.
 train_now() {
   . "$product/bin/caches.sh"
-  ! caches_fit "$product" || { [ "$(id -u)" = 0 ] && [ ! -e "$product/aot/agent.aot" ]; } || return 0
-  stop_training
+  ! caches_fit "$product" || [ ! -e "$product/aot/master.aot" ] || { [ "$(id -u)" = 0 ] && [ ! -e "$product/aot/agent.aot" ]; } || return 0
   say "Training the AOT caches, which takes one or two minutes."
-  : >> "$product/aot/training.pid"
-  "$product_scripts/train" "$product"
+  train_in_foreground
+}
+
+# Trains the caches of the CLI and the storage service, and the one that all other processes can share. The zone's start repays most of that
+# time, whereas a training in the background would slow down its first minutes. The zone also works if the training fails.
+train_before_up() {
+  [ -z "${STATEMESH_NO_TRAINING:-}" ] && [ -w "$product/aot" ] || return 0
+  . "$product/bin/caches.sh"
+  ! caches_fit "$product" || return 0
+  say "Training the AOT caches that make commands and the zone start faster. This takes up to a minute, once."
+  train_in_foreground cli controllers storage < /dev/null >&2 || true
 }

@@ -98,6 +98,41 @@ class CheckoutScriptTest {
         assertThat(result.output()).contains("Darwin arm64", "virtual machine").doesNotContain("packaged");
     }
 
+    @Test
+    void onlyTheFirstUpTrainsCachesAndNoTrainingFollowsIt() throws Exception {
+        allowTraining("grep -m 1 ^flags /proc/cpuinfo > \"$1/aot/processor\"");
+
+        assertThat(checkout.run("./statemesh up").output())
+                .containsSubsequence("trained cli controllers storage", "started");
+        assertThat(checkout.run("./statemesh up").output()).isEqualTo("started\n");
+        assertThat(checkout.root.resolve(PRODUCT + "aot/training.pid")).isEmptyFile();
+        assertThat(checkout.root.resolve(PRODUCT + "aot/training.log")).doesNotExist();
+        assertThat(checkout.runWith("product.sh", "train_now").output()).contains("trained \n");
+    }
+
+    @Test
+    void zoneStartsAlthoughTheTrainingFails() throws Exception {
+        allowTraining("exit 1");
+
+        SystemProgram.Result result = checkout.run("./statemesh up");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.output()).containsSubsequence("trained", "started");
+    }
+
+    /** The training prints its roles, and then runs the given command. */
+    private void allowTraining(String then) throws IOException {
+        String scripts = "product/launcher/src/main/product/";
+        checkout.variables.remove("STATEMESH_NO_TRAINING");
+        checkout.program("bin/id", "echo 0");
+        checkout.program(scripts + "train", "(shift; echo \"trained $*\"); " + then);
+        Files.createDirectory(checkout.root.resolve(PRODUCT + "aot"));
+        Files.copy(
+                Checkout.REPOSITORY.resolve(scripts + "bin/caches.sh"),
+                checkout.root.resolve(PRODUCT + "bin/caches.sh"));
+        markAsPackaged();
+    }
+
     private void packagedIn(Path folder) throws IOException {
         Files.writeString(checkout.root.resolve(PRODUCT + "classpath"), folder + "/" + PRODUCT + "lib/a.jar\n");
     }
