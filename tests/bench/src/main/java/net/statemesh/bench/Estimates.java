@@ -28,6 +28,7 @@ final class Estimates {
             entry("failover-gateway", 3), // 5 rounds
             entry("failover-kubernetes", 7), // 235 s of requests
             entry("files", 5), // 7 rounds
+            entry("first-use", 5), // a start of 96 s, and four commands of up to a minute
             entry("lachesis", 2), // 17 passes
             entry("mesh", 4), // 14 windows of 4 s, then membership changes
             entry("mesh-membership", 2), // 13 rounds of 1 s
@@ -41,6 +42,7 @@ final class Estimates {
             entry("scale", 25), // 2 sizes, each with 150 deploys, a restart and billing periods
             entry("scheduler", 5), // no fixed windows
             entry("takeover", 3), // 20 rounds
+            entry("tour", 8), // two starts and two trainings
             entry("tower-heartbeats", 3), // 480 heartbeats
             entry("tower-kills", 10), // 200 restarts
             entry("towers", 3), // 3 epochs of 10,000 towers

@@ -16,7 +16,7 @@ import net.statemesh.machine.SystemProgram;
 
 /** The packaged product with a home of its own, and programs beside it; the home is gone when it is closed. */
 public final class Product implements AutoCloseable {
-    private static final Path ROOT = Path.of(System.getProperty("statemesh.root", "."));
+    static final Path ROOT = Path.of(System.getProperty("statemesh.root", "."));
 
     private static final Duration LIMIT = Duration.ofHours(1);
 
@@ -43,6 +43,13 @@ public final class Product implements AutoCloseable {
     /** Runs a command on this zone; what it prints. */
     public String text(String... arguments) throws IOException {
         return run(command(arguments));
+    }
+
+    /** Runs a command line on this zone, and returns its elapsed time. Its arguments are separated by spaces. */
+    double seconds(String line) throws IOException {
+        long start = System.nanoTime();
+        text(line.split(" ", -1));
+        return (System.nanoTime() - start) / 1e9;
     }
 
     ProcessBuilder command(String... arguments) {
