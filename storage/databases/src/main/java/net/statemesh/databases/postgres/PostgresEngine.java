@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.databases.declaration.AgentContract;
 import net.statemesh.databases.declaration.Declaration;
@@ -43,6 +44,7 @@ public final class PostgresEngine implements Engine {
     private final Creation creation;
     private final MajorUpgrade upgrade;
     private final Job checkpoint = new Job("checkpoint", Daemon.BACKOFF);
+    private final Job reserve = new Job("allocation of the reserve", Daemon.BACKOFF);
     private List<Declaration.Login> logins = List.of();
     private @Nullable PgBackRest pgBackRest;
     private volatile @Nullable Target target;
@@ -57,13 +59,17 @@ public final class PostgresEngine implements Engine {
 
     /** Expects the programs of each major version in {@code versions/MAJOR/bin}. */
     public PostgresEngine(Pod pod, Path versions) throws IOException {
+        this(pod, versions, Volume::spaceOf);
+    }
+
+    PostgresEngine(Pod pod, Path versions, Function<Path, Space> measure) throws IOException {
         this.pod = pod;
         this.versions = versions;
         majors = Programs.installed(versions);
         if (majors.isEmpty()) {
             throw new IOException(versions + " has no version of PostgreSQL.");
         }
-        volume = new Volume(pod.data());
+        volume = new Volume(pod.data(), measure);
         log = new ArchiveLog(volume);
         restores = new Restores(volume, versions, pod.run().resolve("restore"));
         creation = new Creation(volume, versions, restores);
@@ -129,8 +135,7 @@ public final class PostgresEngine implements Engine {
         }
         protectVolume(volume.cluster(major), running);
         direct(declaration.backups(), major);
-        Map<String, String> settings = Settings.serving(
-                pod.memoryBytes(), volume.space(), pgBackRest == null ? "true" : pgBackRest.archiveCommand(), readOnly);
+        Map<String, String> settings = settings();
         if (running == null) {
             running =
                     new Server(Programs.of(versions, major), volume.cluster(major), pod.run(), pod.address(), settings);
@@ -141,6 +146,11 @@ public final class PostgresEngine implements Engine {
         }
         running.configure(settings);
         return running;
+    }
+
+    private Map<String, String> settings() throws IOException {
+        return Settings.serving(
+                pod.memoryBytes(), volume.space(), pgBackRest == null ? "true" : pgBackRest.archiveCommand(), readOnly);
     }
 
     private void finishStart(Server started) throws IOException, InterruptedException {
@@ -159,8 +169,9 @@ public final class PostgresEngine implements Engine {
     private void protectVolume(Path cluster, @Nullable Server running) throws IOException, InterruptedException {
         if (!volume.space().hasSpare()) {
             Optional.ofNullable(archiver).ifPresent(Archiver::yieldSpace);
-        } else if (running != null) {
-            volume.allocateReserve();
+        } else if (running != null && !volume.hasReserve() && !reserve.isRunning()) {
+            // An allocation that fails or hangs must not delay the checks below.
+            reserve.start(null, volume::allocateReserve);
         }
         Space space = volume.space();
         boolean wasReadOnly = readOnly;
@@ -169,13 +180,17 @@ public final class PostgresEngine implements Engine {
             // A transaction that filled the volume would crash the server, which would then never remove its files.
             running.sql(END_WRITERS);
         }
+        if (running != null && readOnly) {
+            // The later steps write to the volume, so they can fail when it is full.
+            running.configure(settings());
+        }
         // A running server could use up the reserve before it needs it.
         if (running == null && space.needsReserve()) {
+            reserve.cancel("The server needs the space.");
             volume.releaseReserve();
         }
         List<String> queue = ArchiveLog.queue(cluster);
         if (space.mustDiscard(queue.size())) {
-
             log.discard(cluster, queue);
             Optional.ofNullable(archiver).ifPresent(Archiver::noteGap);
             if (running != null && !checkpoint.isRunning()) {
@@ -247,6 +262,7 @@ public final class PostgresEngine implements Engine {
 
     @Override
     public void close() {
+        reserve.cancel("The agent is stopping.");
         try {
             stop(Status.Phase.STARTING, STOP_LIMIT);
         } catch (IOException e) {

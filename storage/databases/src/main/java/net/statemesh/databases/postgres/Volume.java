@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import net.statemesh.databases.postgres.plan.Space;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.FileTree;
@@ -20,9 +21,11 @@ import net.statemesh.machine.FileTree;
  */
 final class Volume {
     private final Path root;
+    private final Function<Path, Space> measure;
 
     /** No server may be running. */
-    Volume(Path data) throws IOException {
+    Volume(Path data, Function<Path, Space> measure) throws IOException {
+        this.measure = measure;
         root = data.toAbsolutePath().resolve("postgres");
         AtomicFile.makeFolder(root);
         AtomicFile.removeDrafts(root);
@@ -81,28 +84,33 @@ final class Volume {
         AtomicFile.replace(file(name), text.getBytes(StandardCharsets.UTF_8), AtomicFile.OWNER_ONLY);
     }
 
+    static Space spaceOf(Path folder) {
+        return new Space(folder.toFile().getTotalSpace(), folder.toFile().getUsableSpace());
+    }
+
     Space space() throws IOException {
-        long total = root.toFile().getTotalSpace();
-        if (total == 0) {
+        Space space = measure.apply(root);
+        if (space.totalBytes() == 0) {
             throw new IOException("The database's volume is not accessible.");
         }
-        return new Space(total, root.toFile().getUsableSpace());
+        return space;
     }
 
     void releaseReserve() throws IOException {
         Files.deleteIfExists(file("reserve"));
     }
 
+    boolean hasReserve() {
+        return file("reserve").toFile().length() >= Space.RESERVE_BYTES;
+    }
+
     /** Allocates the reserve without writing it, so that no data has to reach the replicas. */
     void allocateReserve() throws IOException, InterruptedException {
         Path reserve = file("reserve");
-        if (reserve.toFile().length() < Space.RESERVE_BYTES) {
-            Programs.run(
-                    Programs.isolated(
-                            List.of("fallocate", "-l", Long.toString(Space.RESERVE_BYTES), reserve.toString())),
-                    Programs.SHORT);
-            // The reserve is needed after a power loss, which would discard an unsynced allocation.
-            AtomicFile.sync(reserve);
-        }
+        Programs.run(
+                Programs.isolated(List.of("fallocate", "-l", Long.toString(Space.RESERVE_BYTES), reserve.toString())),
+                Programs.SHORT);
+        // The reserve is needed after a power loss, which would discard an unsynced allocation.
+        AtomicFile.sync(reserve);
     }
 }
