@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.error.StateMeshException;
@@ -37,8 +36,8 @@ import picocli.CommandLine.Parameters;
             "  statemesh databases connect shop < dump.sql"
         })
 final class Connect extends DatabaseVerb {
-    /** The agent keeps a valid password in this file. */
-    private static final String REDIS_CLIENT = "REDISCLI_AUTH=$(cat /tmp/database/password) exec redis-cli -e \"$@\"";
+    private static final List<String> PSQL =
+            List.of("psql", "--set=ON_ERROR_STOP=1", "--set=HISTFILE=/dev/null", "--pset=pager=off");
 
     private static final int EXIT_KILLED = 137;
 
@@ -123,23 +122,25 @@ final class Connect extends DatabaseVerb {
                         .filter(Logs.Source::running)
                         .findFirst()
                         .orElseThrow(() -> unavailable(database));
-        AttachedCommand attached = new AttachedCommand(environment, databases.api(), databases.project(), server);
-        List<String> client = Stream.concat(client(database.spec().engine()), arguments.stream())
-                .toList();
-        if (command != null) {
-            // The text can contain secrets, and the API server logs the arguments of a command.
-            return attached.withInput(
-                    client, new ByteArrayInputStream((command + "\n").getBytes(StandardCharsets.UTF_8)));
-        }
-        return environment.inIsTerminal() && environment.outIsTerminal()
-                ? attached.inTerminal(client)
-                : attached.withStandardInput(client);
-    }
-
-    private static Stream<String> client(DatabaseEngine engine) {
-        return switch (engine) {
-            case POSTGRES -> Stream.of("psql", "--set=ON_ERROR_STOP=1", "--set=HISTFILE=/dev/null", "--pset=pager=off");
-            case REDIS -> Stream.of("sh", "-c", REDIS_CLIENT, "sh");
+        boolean isInteractive = command == null && environment.inIsTerminal() && environment.outIsTerminal();
+        RedisClient.Runner runner = (streams, client) -> {
+            AttachedCommand attached = new AttachedCommand(streams, databases.api(), databases.project(), server);
+            if (command != null) {
+                // The text can contain secrets, and the API server logs the arguments of a command.
+                return attached.withInput(
+                        client, new ByteArrayInputStream((command + "\n").getBytes(StandardCharsets.UTF_8)));
+            }
+            return isInteractive ? attached.inTerminal(client) : attached.withStandardInput(client);
+        };
+        return switch (database.spec().engine()) {
+            case POSTGRES ->
+                runner.run(
+                        environment,
+                        Stream.concat(PSQL.stream(), arguments.stream()).toList());
+            case REDIS ->
+                isInteractive
+                        ? runner.run(environment, RedisClient.command(arguments))
+                        : RedisClient.runScript(environment, arguments, runner);
         };
     }
 
