@@ -81,7 +81,7 @@ class SettingsAndTemplatesTest {
         assertThat(owner.post(base + "/deploy", request).text()).contains("runs notes:2, but the template has notes:1");
         String next = NOTES.replace("notes:1", "notes:2").replace("PLAIN_NAME", "OTHER_NAME");
         catalog.add(Template.parse("diary", next.replace("[API_KEY]", "[API_KEY, NEW_KEY]")));
-        assertThat(owner.post(base + "/deploy", request).text()).contains("was created without NEW_KEY");
+        assertThat(owner.post(base + "/deploy", request).text()).contains("has no value for NEW_KEY");
         assertThat(secrets("diary")).containsOnlyKeys("API_KEY");
         assertThat(spec("diary")).isEqualTo(upgraded);
 

@@ -55,6 +55,7 @@ final class ComposeDeployment {
                 Stream.concat(planned.findings().stream(), present.obstacles(planned).stream())
                         .toList(),
                 files);
+        files.check(planned);
         Stack stack = planned.built(present::image);
         Set<String> removed = present.removedApplications(stack, settings.removeOrphans());
         deployment.check(manifests(stack), DeployedStack::mustBeRecreated, removed);
@@ -75,7 +76,7 @@ final class ComposeDeployment {
             files.beforeWriting();
             secrets.values().forEach(GivenSecrets::write);
         }
-        roll(stack, deployment);
+        roll(stack, deployment, files);
         present.clear(stack, settings.removeOrphans(), mode.dryRun(), listener);
         return deployment.result();
     }
@@ -122,7 +123,7 @@ final class ComposeDeployment {
      * Writes the Services, and then the applications in dependency order. The master would otherwise create its own
      * Service for an application.
      */
-    private static void roll(Stack stack, ObjectDeployment deployment) {
+    private void roll(Stack stack, ObjectDeployment deployment, DeployFiles files) {
         manifests(stack).stream()
                 .filter(each -> !each.isApplication())
                 .forEach(manifest -> deployment.write(manifest, 0));
@@ -131,6 +132,9 @@ final class ComposeDeployment {
             workload.needs().stream().map(started::get).filter(Objects::nonNull).forEach(deployment::await);
             Manifest manifest = manifests(stack, workload).getLast();
             deployment.write(manifest, workload.life() == Workload.Life.RESTARTING ? PodTrouble.TOLERATED_RESTARTS : 0);
+            if (!mode.dryRun()) {
+                files.afterWriting(workload.name());
+            }
             if (workload.life() == Workload.Life.ONCE) {
                 deployment.runOnce(manifest);
             }

@@ -9,6 +9,7 @@ import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.build.BuiltImage;
 import net.statemesh.cli.compose.Build;
 import net.statemesh.cli.compose.ComposeProject;
+import net.statemesh.cli.compose.Stack;
 import net.statemesh.images.BuildOptions;
 
 /**
@@ -27,8 +28,14 @@ public interface DeployFiles {
     /** Calls {@code builder} with the sources of a compose service. They are valid only during that call. */
     BuiltImage build(Build build, BiFunction<BuildSource, BuildSettings, BuiltImage> builder);
 
+    /** A plan or deploy of compose files calls this with their valid translation. It throws to refuse them. */
+    default void check(Stack stack) {}
+
     /** A deploy of compose files calls this once everything is validated, before its first write. A plan does not. */
     default void beforeWriting() {}
+
+    /** A deploy of compose files calls this when it has written an application, before it waits for the rollout. */
+    default void afterWriting(String application) {}
 
     default boolean areCompose() {
         return texts().entrySet().stream().anyMatch(file -> ComposeProject.isOne(file.getKey(), file.getValue()));

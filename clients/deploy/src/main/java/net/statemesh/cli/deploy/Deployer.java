@@ -105,7 +105,10 @@ public final class Deployer {
         }
     }
 
-    /** Deletes the Source, Services and Secrets that deploys made for an application that has been deleted. */
+    /**
+     * Deletes the Source, Services and Secrets that deploys made for an application that has been deleted. It also
+     * records the last image of a template's application.
+     */
     public static void deleteBelongings(Applications applications, ApplicationView application) {
         DeployedStack.deleteNames(applications, application.object());
         Sources sources = new Sources(applications.api(), applications.project());
@@ -121,6 +124,7 @@ public final class Deployer {
                 throw e;
             }
         }
+        TemplateSecret.recordDeletion(applications, application);
     }
 
     private DeployResult run(DeployRequest request, DeployMode mode) {

@@ -21,6 +21,7 @@ import net.statemesh.cli.compose.Finding;
 import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.compose.Translation;
 import net.statemesh.cli.deploy.DeployFiles;
+import net.statemesh.cli.deploy.TemplateSecret;
 import net.statemesh.cli.deploy.Upload;
 import net.statemesh.cli.source.PlanText;
 import net.statemesh.cli.yaml.YamlTree;
@@ -144,7 +145,7 @@ public record Template(
     /** The compose file of an instance, which sees no file or variable of this machine. */
     DeployFiles files(String instance, Map<String, String> secretValues, ZoneSettings zone) {
         Map<String, String> variables = new HashMap<>(secretValues);
-        variables.put(ComposeProject.NAME_VARIABLE, "template-" + instance);
+        variables.put(ComposeProject.NAME_VARIABLE, TemplateSecret.STACK_PREFIX + instance);
         variables.put(
                 "PUBLIC_URL",
                 zone.httpsUrl("$(" + EnvVariable.INGRESS_DOMAIN + ")").replaceFirst("/$", ""));
