@@ -19,7 +19,7 @@ import net.statemesh.load.SteadyRequests;
  * API shows the change. The load of the machine is printed too: where it is high, the figures are the machine's.
  */
 final class Losses {
-    private static final int LOSSES = Integer.getInteger("bench.rounds", 20);
+    static final int LOSSES = Integer.getInteger("bench.rounds", 20);
     private static final int REPLICAS = 3;
     private static final int PER_SECOND = 200;
     private static final String APPLICATION = "hello";
@@ -126,7 +126,7 @@ final class Losses {
     }
 
     /** The smallest value that so large a share of all does not exceed. */
-    private static double percentile(List<Long> sorted, double share) {
+    static double percentile(List<Long> sorted, double share) {
         return sorted.get((int) Math.ceil(share * sorted.size()) - 1);
     }
 }

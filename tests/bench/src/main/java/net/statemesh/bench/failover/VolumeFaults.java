@@ -127,7 +127,7 @@ public final class VolumeFaults implements Benchmark {
         }
     }
 
-    private static void await(String what, Callable<Boolean> reached) throws Exception {
+    static void await(String what, Callable<Boolean> reached) throws Exception {
         Instant limit = Instant.now().plus(PATIENCE);
         while (!reached.call()) {
             if (Instant.now().isAfter(limit)) {
