@@ -40,6 +40,9 @@ public final class PostgresRecords implements RecordStore {
             insert into journal (keys) select keys from (select ?::bytea[] as keys) as given where cardinality(keys) > 0
             """;
 
+    /** The driver sends both statements together, which saves a round trip. It skips the commit after an error. */
+    private static final String WRITE_AND_COMMIT = WRITE + "; commit";
+
     private final Database database;
     private final LruCache<Bytes, Row> cache = new LruCache<>(CACHE_BYTES);
 
@@ -55,7 +58,7 @@ public final class PostgresRecords implements RecordStore {
         Collection<Row> changes = database.transaction(sql -> {
             Overlay overlay = new Overlay(new Cached(new Table(sql)));
             work.accept(overlay);
-            write(sql, overlay.changes(), true);
+            write(sql, WRITE_AND_COMMIT, overlay.changes(), true);
             return overlay.changes();
         });
         changes.forEach(this::remember);
@@ -64,7 +67,7 @@ public final class PostgresRecords implements RecordStore {
     @Override
     public void load(Consumer<Consumer<List<Row>>> work) {
         cache.clear();
-        database.write(sql -> work.accept(rows -> write(sql, rows, false)));
+        database.write(sql -> work.accept(rows -> write(sql, WRITE, rows, false)));
     }
 
     @Override
@@ -77,10 +80,10 @@ public final class PostgresRecords implements RecordStore {
         database.write(sql -> sql.update("delete from journal where number <= ?", end));
     }
 
-    private static void write(Sql sql, Collection<Row> changes, boolean journal) {
+    private static void write(Sql sql, String statement, Collection<Row> changes, boolean journal) {
         if (!changes.isEmpty()) {
             sql.update(
-                    WRITE,
+                    statement,
                     column(changes, row -> row.value() == null, Row::key),
                     column(changes, row -> row.value() != null, Row::key),
                     column(changes, row -> row.value() != null, row -> requireNonNull(row.value())),

@@ -31,10 +31,14 @@ public final class PrivateDatabase {
 
     /**
      * Every query reads a range of the primary key. Without statistics, the planner would sort a whole directory for
-     * each page.
+     * each page. It would also plan each statement again at every execution, although the plan is always the same.
      */
-    private static final List<String> SETTINGS =
-            List.of("--enable_seqscan=off", "--enable_bitmapscan=off", "--enable_sort=off", "--max_wal_size=256MB");
+    private static final List<String> SETTINGS = List.of(
+            "--enable_seqscan=off",
+            "--enable_bitmapscan=off",
+            "--enable_sort=off",
+            "--plan_cache_mode=force_generic_plan",
+            "--max_wal_size=256MB");
 
     private PrivateDatabase() {}
 
