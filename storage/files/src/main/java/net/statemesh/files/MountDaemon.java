@@ -25,6 +25,7 @@ import net.statemesh.files.config.MountFolder;
 import net.statemesh.files.existing.ExistingObjects;
 import net.statemesh.files.fuse.FuseDevice;
 import net.statemesh.files.fuse.FuseServer;
+import net.statemesh.files.fuse.KernelMount;
 import net.statemesh.files.fuse.Operations;
 import net.statemesh.files.store.Blocks;
 import net.statemesh.files.store.Keys;
@@ -86,6 +87,11 @@ final class MountDaemon {
     }
 
     private void openEventually() {
+        try {
+            KernelMount.raiseReadAhead(config.mountPoint());
+        } catch (IOException e) {
+            LOG.info("The kernel's read-ahead keeps its default size: {}", e.toString());
+        }
         ObjectStore store = new S3Store(access);
         DiskCache disk = new DiskCache(config.cacheFolder(), config.cacheBytes());
         for (int failures = 1; !opened.isDone(); failures++) {

@@ -150,6 +150,12 @@ class MountTest {
     }
 
     @Test
+    void kernelReadsAheadByAMebibyte() throws Exception {
+        assertThat(one.sh("cat /sys/class/bdi/$(mountpoint -d .)/read_ahead_kb"))
+                .isEqualTo("1024");
+    }
+
+    @Test
     void manyLargeTransfersAtOnceFitIntoTheHeap() throws Exception {
         List<Optional<ProcessHandle>> daemons =
                 List.of(one.control().daemon(), two.control().daemon());
