@@ -34,6 +34,7 @@ record Mounts(String name, Path writer, Path reader) {
     static Mounts statemesh(Path folder, int storePort, Parts parts) throws IOException, InterruptedException {
         List<String> java = Mount.javaCommand().stream()
                 .map(word -> word.startsWith("-Xmx") ? "-Xmx256m" : word)
+                .map(word -> word.startsWith("-Xms") ? "-Xms16m" : word)
                 .toList();
         FileSystemAccess access = access(storePort, "statemesh");
         int port = FreePorts.one();
