@@ -119,7 +119,11 @@ final class InProcessService implements AutoCloseable {
 
     /** A client with the folder of an earlier one continues its mount, as a restarted daemon does. */
     TestClient connect(Path folder, Duration timeout) throws IOException, InterruptedException {
-        return parts.keep(new TestClient(folder, port, tls, blocks, timeout));
+        return connect(folder, timeout, 32 << 20);
+    }
+
+    TestClient connect(Path folder, Duration timeout, long heapBytes) throws IOException, InterruptedException {
+        return parts.keep(new TestClient(folder, port, tls, blocks, timeout, heapBytes));
     }
 
     /** Waits until deleted files are gone, and then collects without a grace period. Returns the number of deleted objects. */

@@ -81,7 +81,7 @@ final class TestClient implements Tree, AutoCloseable {
     final Relay relay;
     final SharedFileSystem fs;
 
-    TestClient(Path folder, int port, SSLContext tls, Blocks blocks, Duration timeout)
+    TestClient(Path folder, int port, SSLContext tls, Blocks blocks, Duration timeout, long heapBytes)
             throws IOException, InterruptedException {
         Files.createDirectories(folder);
         relay = new Relay(port);
@@ -97,7 +97,7 @@ final class TestClient implements Tree, AutoCloseable {
                         folder.resolve("handles"),
                         new DiskCache(folder.resolve("cache"), 8 << 20),
                         NO_KERNEL,
-                        32 << 20));
+                        heapBytes));
         fs.connect(_ -> {});
     }
 

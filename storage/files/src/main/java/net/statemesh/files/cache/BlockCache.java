@@ -3,6 +3,7 @@ package net.statemesh.files.cache;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * request.
  */
 public final class BlockCache {
-    private static final int MAX_PREFETCHES = 8;
-    private static final int MAX_DOWNLOADS = 12;
+    private static final int MAX_PREFETCHES = 16;
+    private static final int MAX_DOWNLOADS = 20;
     private static final int MAX_DISK_READS = 4;
     private static final int ENTRY_BYTES = 150;
 
@@ -30,6 +31,7 @@ public final class BlockCache {
         /** Returns the block in the encrypted form that the disk cache keeps. */
         byte[] fetch() throws IOException;
 
+        /** May overwrite {@code sealed}. The result starts with the block's content, and can be longer. */
         byte[] open(byte[] sealed) throws DamagedBlockException;
     }
 
@@ -62,10 +64,27 @@ public final class BlockCache {
     }
 
     /** Does nothing while many blocks are already loading. */
-    public synchronized void prefetch(Source source) {
-        if (loading.size() < MAX_PREFETCHES) {
-            var _ = load(source);
+    public void prefetch(Source source) {
+        prefetchAll(List.of(source));
+    }
+
+    /** Like {@link #prefetch}, for a few blocks that share a request. It loads all of them or none. */
+    public synchronized void prefetchAll(List<? extends Source> sources) {
+        if (loading.size() + sources.size() <= MAX_PREFETCHES) {
+            for (Source source : sources) {
+                var _ = load(source);
+            }
         }
+    }
+
+    /** Returns whether a block is in memory, where this counts as a use, or is being loaded. */
+    public synchronized boolean has(Bytes id) {
+        return memory.get(id) != null || loading.containsKey(id);
+    }
+
+    /** Frees the memory of a block that is unlikely to be read again soon. */
+    public synchronized void release(Bytes id) {
+        memory.remove(id);
     }
 
     /** Puts a newly uploaded block into the disk cache. */
@@ -106,7 +125,7 @@ public final class BlockCache {
     private Optional<byte[]> readFromDisk(Source source) {
         Optional<byte[]> sealed = disk.get(source.id());
         try {
-            return sealed.isEmpty() ? sealed : Optional.of(source.open(sealed.get()));
+            return sealed.isEmpty() ? sealed : Optional.of(open(source, sealed.get()));
         } catch (DamagedBlockException _) {
             return Optional.empty(); // The block in the bucket replaces it.
         }
@@ -114,8 +133,12 @@ public final class BlockCache {
 
     private byte[] download(Source source) throws IOException {
         byte[] sealed = source.fetch();
-        byte[] plain = source.open(sealed);
         disk.put(source.id(), sealed);
-        return plain;
+        return open(source, sealed);
+    }
+
+    private byte[] open(Source source, byte[] sealed) throws DamagedBlockException {
+        transfers.prepareCryptography(sealed.length);
+        return source.open(sealed);
     }
 }

@@ -2,6 +2,7 @@
 package net.statemesh.files.cache;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ public final class DiskCache {
 
     private static final int DISK_BLOCK_BYTES = 4096;
     private static final long MAX_FILES = 200_000;
+
+    /** {@link Files#write} would make a system call for every 8 KiB. Each thread keeps a native buffer of this size. */
+    private static final int WRITE_BYTES = 256 << 10;
 
     private final Path folder;
     private final long maxBytes;
@@ -60,8 +64,10 @@ public final class DiskCache {
             return;
         }
         add(id, sealed.length);
-        try {
-            Files.write(folder.resolve(id.hex()), sealed);
+        try (OutputStream file = Files.newOutputStream(folder.resolve(id.hex()))) {
+            for (int from = 0; from < sealed.length; from += WRITE_BYTES) {
+                file.write(sealed, from, Math.min(WRITE_BYTES, sealed.length - from));
+            }
         } catch (IOException e) {
             LOG.debug("A block was not cached.", e);
             deleteFile(id);

@@ -10,11 +10,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import net.statemesh.daemon.Backoff;
 import net.statemesh.daemon.Retry;
 import net.statemesh.files.model.Errno;
 import net.statemesh.files.model.ErrnoException;
 import net.statemesh.files.store.DamagedBlockException;
+import net.statemesh.machine.NativeCryptography;
 import net.statemesh.s3.S3Failure;
 
 /**
@@ -31,9 +33,18 @@ public final class Transfers {
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("files-transfer-", 0).daemon().factory());
     private final Duration timeout;
+    private final AtomicLong totalBytes = new AtomicLong();
 
     public Transfers(Duration timeout) {
         this.timeout = timeout;
+    }
+
+    /**
+     * Counts bytes that are about to be encrypted or decrypted, and switches to the native library when there have been
+     * many. The JDK would use the CPU's instructions for AES-GCM only after thousands of blocks.
+     */
+    public void prepareCryptography(long sizeBytes) {
+        NativeCryptography.prepareFor(totalBytes.addAndGet(sizeBytes));
     }
 
     public <T> CompletableFuture<T> start(Transfer<T> transfer) {

@@ -40,7 +40,7 @@ record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers tr
     private static final int MAX_ATTEMPTS = 3;
 
     void commit(WriteBuffer buffer, List<Piece> pieces) {
-        boolean mayStage = pieces.stream().mapToLong(piece -> piece.length).sum() <= MAX_STAGED_COMMIT_BYTES;
+        boolean mayStage = sizeOf(pieces) <= MAX_STAGED_COMMIT_BYTES;
         for (int attempt = 1; ; attempt++) {
             List<Extent> extents = mayStage && attempt == 1 ? stage(pieces) : upload(pieces);
             try {
@@ -60,6 +60,10 @@ record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers tr
         }
     }
 
+    private static long sizeOf(List<Piece> pieces) {
+        return pieces.stream().mapToLong(piece -> piece.length).sum();
+    }
+
     private List<Extent> stage(List<Piece> pieces) {
         List<Extent> extents = new ArrayList<>();
         for (Piece piece : pieces) {
@@ -76,6 +80,7 @@ record Committer(ServiceLink link, Blocks blocks, BlockCache cache, Transfers tr
     }
 
     private List<Extent> upload(List<Piece> pieces) {
+        transfers.prepareCryptography(sizeOf(pieces));
         List<Extent> extents = new ArrayList<>();
         Queue<Future<List<Extent>>> uploads = new ArrayDeque<>();
         for (int from = 0; from < pieces.size(); ) {

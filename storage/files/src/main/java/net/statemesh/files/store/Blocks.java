@@ -33,8 +33,17 @@ public record Blocks(ObjectStore store, Sealer sealer) {
     }
 
     public byte[] open(Block block, byte[] sealed) throws DamagedBlockException {
+        return open(block, sealed, false);
+    }
+
+    /** Overwrites {@code sealed}, which saves two copies. The result starts with the content, and can be longer. */
+    public byte[] openInPlace(Block block, byte[] sealed) throws DamagedBlockException {
+        return open(block, sealed, true);
+    }
+
+    private byte[] open(Block block, byte[] sealed, boolean inPlace) throws DamagedBlockException {
         ObjectId object = block.object();
-        return sealer.open(block.id(), sealed)
+        return sealer.open(block.id(), sealed, inPlace)
                 .orElseThrow(() -> new DamagedBlockException(
                         object == null
                                 ? "staged data is damaged"

@@ -80,15 +80,21 @@ public final class Sealer {
 
     /** Returns empty if the message was changed, or was sealed under another ID or key. */
     public Optional<byte[]> open(Bytes id, byte[] sealed) {
-        if (sealed.length < TAG_BYTES + Integer.BYTES) {
+        return open(id, sealed, false);
+    }
+
+    /** In place, it overwrites {@code sealed}, and the result can have further bytes after the content. */
+    Optional<byte[]> open(Bytes id, byte[] sealed, boolean inPlace) {
+        int payloadBytes = sealed.length - TAG_BYTES - Integer.BYTES;
+        if (payloadBytes < 0) {
             return Optional.empty();
         }
         try {
-            byte[] opened = cipher(Cipher.DECRYPT_MODE, id).doFinal(sealed);
-            int payloadBytes = opened.length - Integer.BYTES;
+            byte[] opened = inPlace ? sealed : new byte[sealed.length];
+            cipher(Cipher.DECRYPT_MODE, id).doFinal(sealed, 0, sealed.length, opened);
             int plainBytes = ByteBuffer.wrap(opened).getInt(payloadBytes);
             if (plainBytes == 0) {
-                return Optional.of(Arrays.copyOf(opened, payloadBytes));
+                return Optional.of(inPlace ? opened : Arrays.copyOf(opened, payloadBytes));
             }
             byte[] plain = new byte[plainBytes];
             long unpacked = Zstd.decompressByteArray(plain, 0, plainBytes, opened, 0, payloadBytes);
