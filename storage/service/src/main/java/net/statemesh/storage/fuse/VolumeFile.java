@@ -64,7 +64,7 @@ final class VolumeFile {
 
     /**
      * Every write is durable before its reply. FSYNC therefore gets ENOSYS, after which the kernel completes flushes
-     * without asking.
+     * without asking. The request must not change until the result completes, because a write reads its data in place.
      */
     CompletableFuture<Reply> perform(ByteBuffer request) {
         return switch (request.getInt(Fuse.OPCODE_AT)) {
@@ -91,13 +91,13 @@ final class VolumeFile {
 
     private CompletableFuture<Reply> write(ByteBuffer request) {
         long offset = request.getLong(OFFSET_AT);
-        byte[] data = new byte[request.getInt(LENGTH_AT)];
-        if (offset > volume.sizeBytes() - data.length) {
+        int length = request.getInt(LENGTH_AT);
+        if (offset > volume.sizeBytes() - length) {
             return now(Reply.error(ENOSPC));
         }
-        request.get(WRITE_DATA_AT, data);
+        ByteBuffer data = request.slice(WRITE_DATA_AT, length);
         Reply reply = applied(request);
-        return ((offset | data.length) % BLOCK_BYTES == 0 ? volume.write(offset, data) : writeUnaligned(offset, data))
+        return ((offset | length) % BLOCK_BYTES == 0 ? volume.write(offset, data) : writeUnaligned(offset, data))
                 .thenApply(_ -> reply);
     }
 
@@ -105,13 +105,13 @@ final class VolumeFile {
      * The kernel can split a request inside a block if its buffer is not page-aligned. Both parts change that block, so
      * they take turns.
      */
-    private CompletableFuture<?> writeUnaligned(long offset, byte[] data) {
+    private CompletableFuture<?> writeUnaligned(long offset, ByteBuffer data) {
         int skipped = (int) (offset % BLOCK_BYTES);
         lastUnalignedWrite = lastUnalignedWrite
                 .handle((_, _) -> true)
-                .thenCompose(_ -> volume.read(offset - skipped, inWholeBlocks(skipped + data.length)))
+                .thenCompose(_ -> volume.read(offset - skipped, inWholeBlocks(skipped + data.remaining())))
                 .thenCompose(blocks -> {
-                    System.arraycopy(data, 0, blocks, skipped, data.length);
+                    data.get(0, blocks, skipped, data.remaining());
                     return volume.write(offset - skipped, blocks);
                 });
         return lastUnalignedWrite;

@@ -3,6 +3,7 @@ package net.statemesh.storage.head;
 
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,10 +100,16 @@ public final class AttachedVolume implements AutoCloseable {
     }
 
     public CompletableFuture<?> write(long offset, byte[] clear) {
-        boolean isBulk = clear.length >= MIN_BULK_BYTES;
+        return write(offset, ByteBuffer.wrap(clear));
+    }
+
+    /** Writes the buffer's remaining bytes, which must not change until the write completes. */
+    public CompletableFuture<?> write(long offset, ByteBuffer buffer) {
+        ByteBuffer clear = buffer.slice();
+        boolean isBulk = clear.remaining() >= MIN_BULK_BYTES;
         return inExtents(
                 offset,
-                clear.length,
+                clear.remaining(),
                 (first, count, from) -> combiner.write(first, key.seal(first, clear, from, count), isBulk));
     }
 

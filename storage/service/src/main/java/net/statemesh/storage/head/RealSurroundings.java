@@ -62,7 +62,7 @@ record RealSurroundings(Neighbourhood around, EventLoop loop, String volume, Sna
         return new Connection() {
             @Override
             public void send(Call call) {
-                line.send(call.id(), out -> CopyCodec.write(out, call));
+                CopyCodec.send(line, call);
             }
 
             @Override

@@ -25,6 +25,7 @@ public final class VolumeKey {
 
     private final SecretKeySpec key;
     private final Cipher cipher;
+    private final byte[] plain = new byte[BLOCK_BYTES];
     private final byte[] sealed = new byte[BLOCK_BYTES + Blocks.TAG_BYTES];
     private long noncePrefix;
     private int nonceCount;
@@ -54,6 +55,11 @@ public final class VolumeKey {
     }
 
     public Blocks seal(long firstBlock, byte[] clear, int from, int count) {
+        return seal(firstBlock, ByteBuffer.wrap(clear), from, count);
+    }
+
+    /** Encrypts {@code count} blocks from the index {@code from} on. The buffer's position is ignored. */
+    Blocks seal(long firstBlock, ByteBuffer clear, int from, int count) {
         Blocks blocks = new Blocks(new byte[count * Blocks.SEAL_BYTES], new byte[count * BLOCK_BYTES]);
         try {
             for (int i = 0; i < count; i++) {
@@ -63,7 +69,8 @@ public final class VolumeKey {
                         .putLong(noncePrefix)
                         .putInt(nonceCount++);
                 begin(Cipher.ENCRYPT_MODE, blocks, firstBlock, i);
-                cipher.doFinal(clear, from + i * BLOCK_BYTES, BLOCK_BYTES, sealed);
+                clear.get(from + i * BLOCK_BYTES, plain);
+                cipher.doFinal(plain, 0, BLOCK_BYTES, sealed);
                 System.arraycopy(sealed, 0, blocks.data(), i * BLOCK_BYTES, BLOCK_BYTES);
                 seal.put(sealed, BLOCK_BYTES, Blocks.TAG_BYTES);
                 blocks.setChecksum(i);

@@ -26,7 +26,24 @@ public final class CopyCodec {
     private static final int MAX_TEXT_BYTES = 4_096;
     private static final List<Answer.Plain> PLAIN = List.of(Answer.Plain.values());
 
+    /** Less data is cheaper to copy into the frame than to send as a second buffer. */
+    private static final int MIN_UNCOPIED_BYTES = 64 << 10;
+
     private CopyCodec() {}
+
+    /** Sends the bytes that {@link #write(ByteBuf, Call)} produces, without copying the data of a large write. */
+    public static void send(Line line, Call call) {
+        if (call.request() instanceof Request.Write(int view, long first, Blocks blocks)
+                && blocks.data().length >= MIN_UNCOPIED_BYTES) {
+            Request withoutData = new Request.Write(view, first, new Blocks(blocks.seals(), new byte[0]));
+            line.send(
+                    call.id(),
+                    out -> write(out, new Call(call.id(), call.epoch(), call.session(), withoutData)),
+                    blocks.data());
+        } else {
+            line.send(call.id(), out -> write(out, call));
+        }
+    }
 
     public static ByteBuf write(ByteBuf out, Call call) {
         out.writeLong(call.epoch()).writeLong(call.session());

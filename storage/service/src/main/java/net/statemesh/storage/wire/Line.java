@@ -2,6 +2,7 @@
 package net.statemesh.storage.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(Line.class);
+    private static final byte[] NO_TAIL = new byte[0];
 
     /**
      * Receives frames on the connection's thread. An exception closes the connection. The body is valid only during the
@@ -62,12 +64,17 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     public void send(long id, Consumer<ByteBuf> body) {
+        send(id, body, NO_TAIL);
+    }
+
+    /** Sends a frame whose body ends with {@code tail}. The array is not copied, so it must never change. */
+    void send(long id, Consumer<ByteBuf> body, byte[] tail) {
         if (!loop.inEventLoop()) {
-            handOver(() -> send(id, body));
+            handOver(() -> send(id, body, tail));
         } else if (context == null) {
-            early.add(() -> send(id, body));
+            early.add(() -> send(id, body, tail));
         } else if (!isClosed) {
-            write(context, id, body);
+            write(context, id, body, tail);
         }
     }
 
@@ -83,14 +90,17 @@ public final class Line extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // failures reach exceptionCaught
-    private void write(ChannelHandlerContext to, long id, Consumer<ByteBuf> body) {
+    private void write(ChannelHandlerContext to, long id, Consumer<ByteBuf> body, byte[] tail) {
         if (!to.channel().isWritable()) {
             loop.execute(() -> fail(new IOException("the peer does not read")));
             return;
         }
         ByteBuf frame = to.alloc().ioBuffer().writeInt(0).writeLong(id);
         body.accept(frame);
-        to.write(frame.setInt(0, frame.readableBytes() - Integer.BYTES), to.voidPromise());
+        to.write(frame.setInt(0, frame.readableBytes() - Integer.BYTES + tail.length), to.voidPromise());
+        if (tail.length > 0) {
+            to.write(Unpooled.wrappedBuffer(tail), to.voidPromise());
+        }
         if (!isFlushDue) {
             isFlushDue = true;
             loop.execute(
