@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import net.statemesh.objects.protocol.BlockInput;
 import net.statemesh.objects.protocol.ByteRange;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,8 @@ public final class Content implements AutoCloseable {
     private final DataFiles files;
     private final Version version;
     private final ByteRange range;
-    private final List<Piece> pieces;
+    private final List<Piece> pieces = new ArrayList<>();
+    private long foundBytes;
     private @Nullable FileChannel openFile;
 
     /** Must run inside {@link DataFiles#lookUp}. */
@@ -41,20 +44,36 @@ public final class Content implements AutoCloseable {
         this.files = files;
         this.version = version;
         this.range = range;
-        pieces = range.length() == 0
-                ? List.of()
-                : sql.list(
-                        "SELECT start, size, file, data FROM segments WHERE id BETWEEN ? AND ? AND start < ? AND start + size > ? ORDER BY id",
-                        row -> piece(row, range),
-                        Segments.id(version.content(), 0),
-                        Segments.lastId(version.content()),
-                        range.end(),
-                        range.start());
-        if (pieces.stream().mapToLong(Piece::length).sum() != range.length()) {
+        if (range.length() > 0) {
+            sql.scan(
+                    "SELECT start, size, file, data FROM segments WHERE id BETWEEN ? AND ? AND start < ? AND start + size > ? ORDER BY id",
+                    this::addPiece,
+                    Segments.id(version.content(), 0),
+                    Segments.lastId(version.content()),
+                    range.end(),
+                    range.start());
+        }
+        if (foundBytes != range.length()) {
             throw new IllegalStateException(
                     "The segments of content " + version.content() + " do not add up to its size.");
         }
-        pieces.stream().filter(piece -> piece.file != 0).forEach(piece -> files.pin(piece.file));
+        forEachFile(files::pin);
+    }
+
+    /** Returns whether the range needs more pieces. */
+    private boolean addPiece(ResultSet row) throws SQLException {
+        Piece piece = piece(row, range);
+        pieces.add(piece);
+        foundBytes += piece.length;
+        return foundBytes < range.length();
+    }
+
+    private void forEachFile(LongConsumer action) {
+        for (Piece piece : pieces) {
+            if (piece.file != 0) {
+                action.accept(piece.file);
+            }
+        }
     }
 
     private static Piece piece(ResultSet row, ByteRange range) throws SQLException {
@@ -141,7 +160,7 @@ public final class Content implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        pieces.stream().filter(piece -> piece.file != 0).forEach(piece -> files.unpin(piece.file));
+        forEachFile(files::unpin);
         closeFile();
     }
 }

@@ -60,11 +60,11 @@ final class DataFiles {
         return folderOf(file).resolve(HexFormat.of().toHexDigits(file));
     }
 
-    /** Runs a query that pins the files it finds. No file is removed between the query's snapshot and the pins. */
+    /** Runs a {@link Database#query} that pins the files it finds. No file is removed between the query's snapshot and the pins. */
     <T> T lookUp(Database.Work<T> query) {
         lookups.readLock().lock();
         try {
-            return database.read(query);
+            return database.query(query);
         } finally {
             lookups.readLock().unlock();
         }

@@ -8,9 +8,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import net.statemesh.machine.Parts;
 import net.statemesh.objects.protocol.S3Error;
@@ -71,7 +73,9 @@ final class Database implements AutoCloseable {
 
     private final File log;
     private final Sql writer;
-    private final BlockingQueue<Sql> readers = new ArrayBlockingQueue<>(READERS);
+    /** The reader that was used last comes first, because its page cache is warm. */
+    private final BlockingDeque<Sql> readers = new LinkedBlockingDeque<>(READERS);
+
     private final BlockingQueue<Job<?>> jobs = new ArrayBlockingQueue<>(MAX_WAITING_CHANGES);
     private final Thread committer =
             Thread.ofPlatform().name("objects-commit").daemon().unstarted(this::commitUntilClosed);
@@ -106,18 +110,28 @@ final class Database implements AutoCloseable {
 
     /** Runs queries on one snapshot. */
     <T> T read(Work<T> work) {
-        Sql sql = borrowReader();
-        try {
+        return query(sql -> {
             sql.update("BEGIN");
             try {
                 return work.run(sql);
             } finally {
                 sql.update("COMMIT");
             }
+        });
+    }
+
+    /**
+     * Runs one query without the cost of an explicit transaction. SQLite keeps the query's snapshot until its result set
+     * is closed, so queries inside its row mapper use the same snapshot.
+     */
+    <T> T query(Work<T> work) {
+        Sql sql = borrowReader();
+        try {
+            return work.run(sql);
         } catch (SQLException e) {
             throw fail(e);
         } finally {
-            readers.add(sql);
+            readers.addFirst(sql);
         }
     }
 

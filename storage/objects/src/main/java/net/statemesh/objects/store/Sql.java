@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.objects.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.core.CoreResultSet;
 
 /** One SQLite connection with its prepared statements. Only one thread uses it at a time. */
 final class Sql implements AutoCloseable {
@@ -25,8 +28,28 @@ final class Sql implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
+    /** The driver has one result set for each statement, and reuses it. */
+    private static final class Prepared {
+        final PreparedStatement statement;
+        final CoreResultSet rows;
+        final String[] columns;
+
+        Prepared(PreparedStatement statement) throws SQLException {
+            this.statement = statement;
+            rows = (CoreResultSet) statement.getMetaData();
+            columns = rows.colsMeta;
+        }
+
+        /** Unlike {@code executeQuery}, this does not fetch the name of every column through JNI again. */
+        ResultSet query() throws SQLException {
+            statement.execute();
+            rows.colsMeta = columns;
+            return statement.getResultSet();
+        }
+    }
+
     private final Connection connection;
-    private final Map<String, PreparedStatement> statements = new HashMap<>();
+    private final Map<String, Prepared> statements = new HashMap<>();
     private final List<Runnable> afterCommit = new ArrayList<>();
 
     Sql(Path file, int cacheKibibytes) throws SQLException {
@@ -48,12 +71,12 @@ final class Sql implements AutoCloseable {
     }
 
     int update(String statement, @Nullable Object... values) throws SQLException {
-        return bind(statement, values).executeUpdate();
+        return bind(statement, values).statement.executeUpdate();
     }
 
     /** Visits rows until the visitor returns false. */
     void scan(String query, Row<Boolean> visitor, @Nullable Object... values) throws SQLException {
-        try (ResultSet rows = bind(query, values).executeQuery()) {
+        try (ResultSet rows = bind(query, values).query()) {
             boolean wantsMore = true;
             while (wantsMore && rows.next()) {
                 wantsMore = visitor.read(rows);
@@ -68,7 +91,7 @@ final class Sql implements AutoCloseable {
     }
 
     <T> Optional<T> first(String query, Row<T> mapper, @Nullable Object... values) throws SQLException {
-        try (ResultSet rows = bind(query, values).executeQuery()) {
+        try (ResultSet rows = bind(query, values).query()) {
             return rows.next() ? Optional.of(mapper.read(rows)) : Optional.empty();
         }
     }
@@ -78,6 +101,11 @@ final class Sql implements AutoCloseable {
         return first(query, row -> row.getLong(1), values).orElse(0L);
     }
 
+    /** Reads a text column that is not null. The driver's {@code getString} is slower, because it calls back from JNI. */
+    static String text(ResultSet row, int column) throws SQLException {
+        return new String(row.getBytes(column), UTF_8);
+    }
+
     /** The actions that run once the current change is durable, before its caller continues. */
     List<Runnable> afterCommit() {
         return afterCommit;
@@ -85,23 +113,23 @@ final class Sql implements AutoCloseable {
 
     /** The driver closes a statement that failed, so none can be trusted after an error. */
     void forgetStatements() throws SQLException {
-        List<PreparedStatement> all = List.copyOf(statements.values());
+        List<Prepared> all = List.copyOf(statements.values());
         statements.clear();
-        for (PreparedStatement statement : all) {
-            statement.close();
+        for (Prepared prepared : all) {
+            prepared.statement.close();
         }
     }
 
-    private PreparedStatement bind(String text, @Nullable Object... values) throws SQLException {
-        PreparedStatement statement = statements.get(text);
-        if (statement == null) {
-            statement = connection.prepareStatement(text);
-            statements.put(text, statement);
+    private Prepared bind(String text, @Nullable Object... values) throws SQLException {
+        Prepared prepared = statements.get(text);
+        if (prepared == null) {
+            prepared = new Prepared(connection.prepareStatement(text));
+            statements.put(text, prepared);
         }
         for (int i = 0; i < values.length; i++) {
-            statement.setObject(i + 1, values[i]);
+            prepared.statement.setObject(i + 1, values[i]);
         }
-        return statement;
+        return prepared;
     }
 
     @Override

@@ -33,20 +33,24 @@ final class VersionRows {
 
     /** Finds a version by its ID, or the latest version, which can be a delete marker. */
     static Optional<Version> find(Sql sql, long bucket, String key, @Nullable String id) throws SQLException {
+        return find(sql, bucket, key, id, VersionRows::read);
+    }
+
+    static <T> Optional<T> find(Sql sql, long bucket, String key, @Nullable String id, Sql.Row<T> mapper)
+            throws SQLException {
         byte[] bytes = key.getBytes(UTF_8);
         if (id == null) {
-            return sql.first(SELECT + OF_KEY + " ORDER BY position LIMIT 1", VersionRows::read, bucket, bytes);
+            return sql.first(SELECT + OF_KEY + " ORDER BY position LIMIT 1", mapper, bucket, bytes);
         }
         return id.equals(Version.NULL_ID)
-                ? sql.first(SELECT + OF_KEY + " AND is_null LIMIT 1", VersionRows::read, bucket, bytes)
-                : sql.first(
-                        SELECT + ONE + " AND NOT is_null", VersionRows::read, bucket, bytes, Version.positionOf(id));
+                ? sql.first(SELECT + OF_KEY + " AND is_null LIMIT 1", mapper, bucket, bytes)
+                : sql.first(SELECT + ONE + " AND NOT is_null", mapper, bucket, bytes, Version.positionOf(id));
     }
 
     static Version read(ResultSet row) throws SQLException {
         return read(
                 row,
-                new Lock(row.getString(9), row.getLong(10), row.getString(11)),
+                new Lock(Sql.text(row, 9), row.getLong(10), Sql.text(row, 11)),
                 Json.read(row.getBytes(12), Attributes.class));
     }
 
@@ -57,13 +61,13 @@ final class VersionRows {
 
     private static Version read(ResultSet row, Lock lock, Attributes attributes) throws SQLException {
         return new Version(
-                new String(row.getBytes(1), UTF_8),
+                Sql.text(row, 1),
                 row.getLong(2),
                 row.getBoolean(3),
                 row.getLong(4),
                 row.getLong(5),
                 row.getLong(6),
-                row.getString(7),
+                Sql.text(row, 7),
                 row.getLong(8),
                 lock,
                 attributes);

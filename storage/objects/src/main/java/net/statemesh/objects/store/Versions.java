@@ -121,13 +121,17 @@ public final class Versions {
 
     /** If the part number is not 0, the selection also receives the part at that place in a multipart object. */
     public Content open(Bucket bucket, String key, @Nullable String versionId, int partNumber, Selection selection) {
-        return files.lookUp(sql -> {
-            Version version = existing(sql, bucket, key, versionId);
-            Part part = partNumber == 0 || partNumber > version.attributes().parts()
-                    ? null
-                    : Segments.parts(sql, version.content(), partNumber - 1, 1).getFirst();
-            return new Content(sql, files, version, selection.choose(version, part));
-        });
+        return files.lookUp(sql -> VersionRows.find(sql, bucket.id(), key, versionId, row -> {
+                    // These queries share the version's snapshot only because they run inside its row mapper.
+                    Version version = VersionRows.read(row);
+                    Part part =
+                            partNumber == 0 || partNumber > version.attributes().parts()
+                                    ? null
+                                    : Segments.parts(sql, version.content(), partNumber - 1, 1)
+                                            .getFirst();
+                    return new Content(sql, files, version, selection.choose(version, part));
+                }))
+                .orElseThrow(() -> missing(versionId));
     }
 
     public List<Part> parts(Version version, int afterNumber, int limit) {
