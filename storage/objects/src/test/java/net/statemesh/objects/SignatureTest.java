@@ -114,6 +114,36 @@ class SignatureTest extends ServerTest {
 
     /** processone/ejabberd-contrib#319: Garage took an upload to a path with an empty bucket name for CreateBucket. */
     @Test
+    void cachedSignerAcceptsNoMalformedCredential() {
+        s3.put("a", "text");
+
+        for (String credential : List.of("/$1/s3/aws4_request", "admin/$1/ec2/aws4_request", "admin/$1/s3", "admin")) {
+            assertThat(s3.to("GET", "/a")
+                            .send(wire -> wire.replaceFirst("admin/(\\d+/us-east-1)/s3/aws4_request", credential))
+                            .outcome())
+                    .isEqualTo("400 AuthorizationHeaderMalformed");
+        }
+    }
+
+    @Test
+    void changedOrRevokedKeyIsRefusedInTheNextRequest() {
+        Declaration.Key changed = new Declaration.Key("admin", "another-secret", TestServer.ADMIN.buckets(), false);
+        s3.put("a", "text");
+
+        declareOnly(changed);
+        assertThat(s3.get("a")).isEqualTo("SignatureDoesNotMatch");
+        assertThat(s3.to("GET", "/a").as(changed).send().text()).isEqualTo("text");
+
+        declareOnly(TestServer.READER);
+        assertThat(s3.to("GET", "/a").as(changed).send().outcome()).isEqualTo("403 InvalidAccessKeyId");
+    }
+
+    private void declareOnly(Declaration.Key key) {
+        List<Declaration.Bucket> buckets = List.of(Declaration.Bucket.named(TestServer.BUCKET));
+        s3.server().declare(new Declaration(1, "us-east-1", List.of(), buckets, List.of(key), List.of()));
+    }
+
+    @Test
     void emptyBucketNameCreatesNothing() {
         assertThat(s3.request("PUT", "//photo.jpg").body("text").send().outcome())
                 .isEqualTo("501 NotImplemented");

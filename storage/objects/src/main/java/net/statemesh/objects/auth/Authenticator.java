@@ -5,11 +5,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.objects.declaration.Declaration;
 import net.statemesh.objects.protocol.Dates;
@@ -25,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Authenticator {
     private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(15).toMillis();
     private static final long MAX_EXPIRES_SECONDS = Duration.ofDays(7).toSeconds();
-    private static final Pattern HEADER = Pattern.compile(
-            SignatureV4.ALGORITHM + " +Credential=([^, ]+), *SignedHeaders=([^, ]+), *Signature=(\\w+)");
-    private static final Pattern CREDENTIAL = Pattern.compile("([^/]+)/(\\d{8}/[^/]{0,64}/s3/aws4_request)");
+    private static final Pattern SCOPE = Pattern.compile("\\d{8}/[^/]{0,64}/s3/aws4_request");
 
     private final Function<String, Declaration.@Nullable Key> keys;
     private final InstantSource clock;
@@ -87,9 +83,9 @@ public final class Authenticator {
     }
 
     private Caller fromHeader(RequestHead request, String authorization) {
-        Matcher parts = HEADER.matcher(authorization);
-        if (!parts.matches()) {
-            throw authorization.startsWith(SignatureV4.ALGORITHM + " ")
+        AuthorizationHeader header = AuthorizationHeader.parse(authorization);
+        if (header == null) {
+            throw authorization.startsWith(AuthorizationHeader.SCHEME)
                     ? S3Error.AUTHORIZATION_HEADER_MALFORMED.with(
                             "The Authorization header needs Credential, SignedHeaders and Signature.")
                     : S3Error.NOT_IMPLEMENTED.with(
@@ -101,7 +97,7 @@ public final class Authenticator {
             throw S3Error.ACCESS_DENIED.with("A signed request needs a valid x-amz-date or Date header.");
         }
         String time = stated != null ? stated : Dates.compact(signedAt);
-        Credential credential = credential(parts.group(1), time, S3Error.AUTHORIZATION_HEADER_MALFORMED);
+        Credential credential = credential(header.credential(), time, S3Error.AUTHORIZATION_HEADER_MALFORMED);
         if (Math.abs(clock.millis() - signedAt) > MAX_SKEW_MILLIS) {
             throw S3Error.REQUEST_TIME_TOO_SKEWED.with("The request was signed at " + time
                     + ", but the server's time is " + Dates.compact(clock.millis()) + ". Correct the client's clock.");
@@ -110,8 +106,8 @@ public final class Authenticator {
         if (payloadHash == null) {
             throw S3Error.INVALID_REQUEST.with("A signed request needs the header x-amz-content-sha256.");
         }
-        verify(request, credential, time, parts.group(2), payloadHash, parts.group(3));
-        return new Caller(credential.key, new ChunkSignatures(credential.signer, time, parts.group(3)));
+        verify(request, credential, time, header.signedHeaders(), payloadHash, header.signature());
+        return new Caller(credential.key, new ChunkSignatures(credential.signer, time, header.signature()));
     }
 
     private Caller fromUrl(RequestHead request) {
@@ -159,8 +155,7 @@ public final class Authenticator {
             String payloadHash,
             String signature) {
         List<String> signed = Arrays.asList(signedHeaders.split(";", -1));
-        for (String header : request.exchange().headers().names()) {
-            String name = header.toLowerCase(Locale.ROOT);
+        for (String name : request.sentHeaderNames()) {
             boolean mustBeSigned =
                     name.equals("host") || (name.startsWith("x-amz-") && !name.equals("x-amz-content-sha256"));
             if (mustBeSigned && !signed.contains(name) && !request.query().containsKey(name)) {
@@ -168,19 +163,24 @@ public final class Authenticator {
                         "The header " + name + " is present in the request, but is not signed.");
             }
         }
-        requireMatch(credential.signer.verifies(request, time, signedHeaders, payloadHash, signature));
+        requireMatch(credential.signer.verifies(request, time, signed, payloadHash, signature));
     }
 
     private Credential credential(String text, String time, S3Error malformed) {
-        Matcher parts = CREDENTIAL.matcher(text);
-        if (!parts.matches() || !time.regionMatches(0, parts.group(2), 0, 8)) {
+        int slash = text.indexOf('/');
+        String accessKeyId = text.substring(0, Math.max(slash, 0));
+        String scope = text.substring(slash + 1);
+        SignatureV4 signer = signers.get(accessKeyId);
+        // The scope of a cached signer has already matched the pattern.
+        boolean isValidScope = (signer != null && signer.hasScope(scope))
+                || SCOPE.matcher(scope).matches();
+        if (accessKeyId.isEmpty() || !isValidScope || !time.regionMatches(0, scope, 0, 8)) {
             throw malformed.with(
                     "The credential must have the form KEY/DAY/REGION/s3/aws4_request, with the day of the request's date.");
         }
-        Declaration.Key key = key(parts.group(1));
-        SignatureV4 signer = signers.get(key.accessKeyId());
-        if (signer == null || !signer.isFor(key.secretAccessKey(), parts.group(2))) {
-            signer = new SignatureV4(key.secretAccessKey(), parts.group(2));
+        Declaration.Key key = key(accessKeyId);
+        if (signer == null || !signer.isFor(key.secretAccessKey(), scope)) {
+            signer = new SignatureV4(key.secretAccessKey(), scope);
             signers.keySet().removeIf(id -> keys.apply(id) == null);
             signers.put(key.accessKeyId(), signer);
         }

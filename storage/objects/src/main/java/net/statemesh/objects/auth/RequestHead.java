@@ -3,6 +3,7 @@ package net.statemesh.objects.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class RequestHead {
     private final String path;
     private final Map<String, String> query;
     private final Map<String, String> headers = new TreeMap<>();
+    private final List<String> sentHeaderNames = new ArrayList<>();
     private final boolean isVirtualHosted;
     private final String bucket;
     private final String key;
@@ -35,9 +37,11 @@ public final class RequestHead {
         rawPath = question < 0 ? target : target.substring(0, question);
         path = Percent.decode(rawPath);
         query = question < 0 ? Map.of() : Percent.decodeQuery(target.substring(question + 1));
-        exchange.headers()
-                .forEach(header -> headers.merge(
-                        header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (a, b) -> a + "," + b));
+        for (Map.Entry<String, String> header : exchange.headers()) {
+            String name = header.getKey().toLowerCase(Locale.ROOT);
+            sentHeaderNames.add(name);
+            headers.merge(name, header.getValue(), (a, b) -> a + "," + b);
+        }
         query.forEach(this::adoptAsHeader);
 
         String hosted = hostedBucket(headers.getOrDefault("host", ""), domains);
@@ -131,6 +135,11 @@ public final class RequestHead {
 
     String path() {
         return path;
+    }
+
+    /** The lowercase names of the headers of an S3 request, without the {@code x-amz-*} parameters. */
+    List<String> sentHeaderNames() {
+        return sentHeaderNames;
     }
 
     public Map<String, String> query() {

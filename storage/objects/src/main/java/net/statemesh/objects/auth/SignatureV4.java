@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import net.statemesh.objects.protocol.Hashes;
 import net.statemesh.objects.protocol.Percent;
 
@@ -22,7 +23,7 @@ final class SignatureV4 {
 
     private final String secret;
     private final String scope;
-    private final byte[] key;
+    private final UnaryOperator<byte[]> hmac;
 
     /** The scope is {@code DAY/REGION/s3/aws4_request}. */
     SignatureV4(String secret, String scope) {
@@ -32,7 +33,11 @@ final class SignatureV4 {
         for (String step : scope.split("/", -1)) {
             derived = Hashes.hmac(HMAC, derived, step.getBytes(UTF_8));
         }
-        this.key = derived;
+        this.hmac = Hashes.hmac(HMAC, derived);
+    }
+
+    boolean hasScope(String otherScope) {
+        return scope.equals(otherScope);
     }
 
     boolean isFor(String otherSecret, String otherScope) {
@@ -40,7 +45,7 @@ final class SignatureV4 {
     }
 
     String sign(String text) {
-        return HexFormat.of().formatHex(Hashes.hmac(HMAC, key, text.getBytes(UTF_8)));
+        return HexFormat.of().formatHex(hmac.apply(text.getBytes(UTF_8)));
     }
 
     /** The kind is empty for a request, {@code -PAYLOAD} for a chunk and {@code -TRAILER} for a trailer. */
@@ -52,12 +57,16 @@ final class SignatureV4 {
      * Most clients sign the canonical encoding of the path, and some sign the path as they send it. Both name the same
      * key.
      */
-    boolean verifies(RequestHead request, String time, String signedHeaders, String payloadHash, String signature) {
+    boolean verifies(
+            RequestHead request, String time, List<String> signedHeaders, String payloadHash, String signature) {
         String rest = "\n" + canonicalQuery(request) + "\n" + canonicalHeaders(request, signedHeaders) + "\n"
-                + signedHeaders + "\n" + payloadHash;
-        return Stream.of(Percent.encodePath(request.path()), request.rawPath())
-                .map(path -> Hashes.sha256Hex((request.method() + "\n" + path + rest).getBytes(ISO_8859_1)))
-                .anyMatch(hash -> Hashes.isEqual(sign("", time, hash), signature));
+                + String.join(";", signedHeaders) + "\n" + payloadHash;
+        return matches(request.method() + "\n" + Percent.encodePath(request.path()) + rest, time, signature)
+                || matches(request.method() + "\n" + request.rawPath() + rest, time, signature);
+    }
+
+    private boolean matches(String canonicalRequest, String time, String signature) {
+        return Hashes.isEqual(sign("", time, Hashes.sha256Hex(canonicalRequest.getBytes(ISO_8859_1))), signature);
     }
 
     private static String canonicalQuery(RequestHead request) {
@@ -72,14 +81,15 @@ final class SignatureV4 {
         return query.toString();
     }
 
-    private static String canonicalHeaders(RequestHead request, String signedHeaders) {
+    private static String canonicalHeaders(RequestHead request, List<String> signedHeaders) {
         StringBuilder headers = new StringBuilder(256);
-        for (String name : signedHeaders.split(";", -1)) {
+        for (String name : signedHeaders) {
             // A proxy handles Expect itself and removes it, and the header has only one possible value.
             String value = request.headers().getOrDefault(name, name.equals("expect") ? "100-continue" : "");
+            boolean hasSpaces = value.indexOf(' ') >= 0 || value.indexOf('\t') >= 0;
             headers.append(name)
                     .append(':')
-                    .append(SPACES.matcher(value).replaceAll(" "))
+                    .append(hasSpaces ? SPACES.matcher(value).replaceAll(" ") : value)
                     .append('\n');
         }
         return headers.toString();

@@ -92,14 +92,14 @@ public final class Exchange {
      * Sends the headers together with the beginning of the content. {@link #write} and {@link #transfer} send the rest.
      */
     public void respond(int status, long contentLength, ByteBuffer beginning) throws IOException {
-        if (contentLength() == 0) {
+        long requestBytes = contentLength();
+        if (requestBytes == 0) {
             // botocore mishandles the next response on a connection if it sent an empty body and got no 100 Continue.
             sendContinue();
         }
         hasResponded = true;
         keepsAlive = HttpUtil.isKeepAlive(request)
-                && (body.isComplete
-                        || (!awaitsContinue && contentLength() >= 0 && contentLength() <= MAX_DISCARDED_BYTES));
+                && (body.isComplete || (!awaitsContinue && requestBytes >= 0 && requestBytes <= MAX_DISCARDED_BYTES));
         StringBuilder head = new StringBuilder(512)
                 .append("HTTP/1.1 ")
                 .append(HttpResponseStatus.valueOf(status))

@@ -18,7 +18,10 @@ public record ByteRange(long start, long end) {
      * is sent. A start beyond the object is refused.
      */
     public static @Nullable ByteRange parse(@Nullable String header, long size) {
-        Matcher form = FORM.matcher(header == null ? "" : header);
+        if (header == null) {
+            return null;
+        }
+        Matcher form = FORM.matcher(header);
         if (!form.matches() || (form.group(1).isEmpty() && form.group(2).isEmpty())) {
             return null;
         }

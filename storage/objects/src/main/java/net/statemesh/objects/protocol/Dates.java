@@ -4,10 +4,12 @@ package net.statemesh.objects.protocol;
 import io.netty.handler.codec.DateFormatter;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Date;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,15 @@ public final class Dates {
             .withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter COMPACT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
+    private static final List<String> MONTHS =
+            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
+
+    private record Parsed(String text, long millis) {}
+
+    /** The requests of one second have the same time, so a busy server rarely needs to parse it. */
+    private static volatile @Nullable Parsed lastCompact;
 
     private Dates() {}
 
@@ -37,7 +48,22 @@ public final class Dates {
     }
 
     public static String http(long millis) {
-        return DateFormatter.format(Date.from(Instant.ofEpochMilli(millis)));
+        LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(millis, 1000), 0, ZoneOffset.UTC);
+        StringBuilder text = new StringBuilder(32)
+                .append(DAYS.get(time.getDayOfWeek().getValue() - 1))
+                .append(", ");
+        appendTwoDigits(text, time.getDayOfMonth()).append(' ');
+        text.append(MONTHS.get(time.getMonthValue() - 1))
+                .append(' ')
+                .append(time.getYear())
+                .append(' ');
+        appendTwoDigits(text, time.getHour()).append(':');
+        appendTwoDigits(text, time.getMinute()).append(':');
+        return appendTwoDigits(text, time.getSecond()).append(" GMT").toString();
+    }
+
+    private static StringBuilder appendTwoDigits(StringBuilder text, int value) {
+        return text.append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
     }
 
     /** Returns null for a missing or invalid date, which RFC 9110 says to ignore. */
@@ -52,8 +78,14 @@ public final class Dates {
     }
 
     public static @Nullable Long parseCompact(String text) {
+        Parsed last = lastCompact;
+        if (last != null && last.text.equals(text)) {
+            return last.millis;
+        }
         try {
-            return COMPACT.parse(text, Instant::from).toEpochMilli();
+            long millis = COMPACT.parse(text, Instant::from).toEpochMilli();
+            lastCompact = new Parsed(text, millis);
+            return millis;
         } catch (DateTimeException | ArithmeticException e) {
             return null;
         }

@@ -26,10 +26,12 @@ public final class Percent {
     }
 
     private static String encode(String text, boolean keepsSlashes) {
+        if (isUnreserved(text, keepsSlashes)) {
+            return text;
+        }
         StringBuilder encoded = new StringBuilder(text.length() + 16);
         for (byte b : text.getBytes(UTF_8)) {
-            boolean isAlphanumeric = (b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z') || (b >= '0' && b <= '9');
-            if (isAlphanumeric || b == '-' || b == '_' || b == '.' || b == '~' || (b == '/' && keepsSlashes)) {
+            if (isUnreserved(b, keepsSlashes)) {
                 encoded.append((char) b);
             } else {
                 encoded.append('%').append(HEX.toHighHexDigit(b)).append(HEX.toLowHexDigit(b));
@@ -38,11 +40,28 @@ public final class Percent {
         return encoded.toString();
     }
 
+    private static boolean isUnreserved(String text, boolean keepsSlashes) {
+        for (int i = 0; i < text.length(); i++) {
+            if (!isUnreserved(text.charAt(i), keepsSlashes)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isUnreserved(int c, boolean keepsSlashes) {
+        boolean isAlphanumeric = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+        return isAlphanumeric || c == '-' || c == '_' || c == '.' || c == '~' || (c == '/' && keepsSlashes);
+    }
+
     /**
      * Decodes text that has one character per received byte. Invalid UTF-8 is refused, because replacing it would merge
      * distinct keys.
      */
     public static String decode(String raw) {
+        if (isUnreserved(raw, true)) {
+            return raw;
+        }
         ByteBuffer bytes = ByteBuffer.allocate(raw.length());
         try {
             int at = 0;

@@ -57,6 +57,9 @@ public record Lifecycle(List<Rule> rules) {
 
     /** Returns the rule that expires a current version first. */
     public Optional<Rule> firstExpiry(Subject subject, long modifiedMillis) {
+        if (rules.isEmpty()) {
+            return Optional.empty();
+        }
         return matching(subject)
                 .filter(rule -> rule.expiryMillis(modifiedMillis) != NEVER)
                 .min(Comparator.comparingLong(rule -> rule.expiryMillis(modifiedMillis)));

@@ -157,6 +157,9 @@ final class Reads {
 
     /** Anonymous requests cannot override headers, because a link could then serve any public object as HTML. */
     private static Map<String, String> overrides(Call call) {
+        if (call.head().query().isEmpty()) {
+            return Map.of();
+        }
         Map<String, String> overrides = new HashMap<>();
         for (String name : Descriptions.CONTENT_HEADERS) {
             String value = call.parameter("response-" + name);

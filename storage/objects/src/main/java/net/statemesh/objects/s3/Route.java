@@ -3,6 +3,7 @@ package net.statemesh.objects.s3;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.objects.auth.RequestHead;
 import net.statemesh.objects.protocol.S3Error;
@@ -26,7 +27,7 @@ record Route(
         Operation operation,
         List<String> options,
         boolean isBuffered) {
-    private static final List<String> ALWAYS = List.of(
+    private static final Set<String> ALWAYS = Set.of(
             "x-id",
             "AWSAccessKeyId",
             "Expires",
