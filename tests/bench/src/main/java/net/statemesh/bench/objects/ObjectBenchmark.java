@@ -33,6 +33,9 @@ public final class ObjectBenchmark implements Benchmark {
     /** Only our server has a JIT compiler to warm up. */
     private static final int WARMING_ROUNDS = 10;
 
+    /** One pass of reads can take as little as a tenth of a second, which mostly shows the start of the connections. */
+    private static final Duration MIN_READ_TIME = Duration.ofSeconds(1);
+
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
     private static final int PAGE_KEYS = 1000;
     private static final int PAGE_ROUNDS = 300;
@@ -94,7 +97,7 @@ public final class ObjectBenchmark implements Benchmark {
         }
         String name = method.toLowerCase(Locale.ROOT) + "-" + kibibytes + "k-";
         for (int i = 0; i < stores.size(); i++) {
-            out.figure(name + stores.get(i).name(), Figures.median(rates[i]), "requests/s");
+            out.rounds(name + stores.get(i).name(), rates[i], "requests/s");
             out.figure(name + "cpu-" + stores.get(i).name(), Figures.median(costs[i]), "us");
         }
         out.ratio(
@@ -102,7 +105,7 @@ public final class ObjectBenchmark implements Benchmark {
                 Figures.median(rates[0]) / Math.max(Figures.median(rates[1]), Figures.median(rates[2])));
     }
 
-    /** Writes or reads each key below a prefix once. The keys are scattered, as hashes would be. */
+    /** Writes each key below a prefix once, or reads them all for at least {@link #MIN_READ_TIME}. The keys are scattered, as hashes would be. */
     private static Round measure(StoreProcess store, String method, String prefix, int kibibytes) throws Exception {
         int size = kibibytes << 10;
         boolean writes = method.equals("PUT");
@@ -114,26 +117,35 @@ public final class ObjectBenchmark implements Benchmark {
         AtomicInteger next = new AtomicInteger();
         try (Parts sockets = new Parts();
                 ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
-            List<Callable<Boolean>> clients = new ArrayList<>();
-            while (clients.size() < CONNECTIONS) {
-                S3Socket socket = sockets.keep(new S3Socket(store.port()));
-                clients.add(() -> {
-                    for (int i = next.getAndIncrement(); i < REQUESTS; i = next.getAndIncrement()) {
-                        if (socket.send(requests.get(i), writes ? size : 0) != size && !writes) {
-                            throw new IOException(store.name() + " returned an object of another size.");
-                        }
-                    }
-                    return true;
-                });
+            List<S3Socket> connections = new ArrayList<>();
+            while (connections.size() < CONNECTIONS) {
+                connections.add(sockets.keep(new S3Socket(store.port())));
             }
             Duration cpu = store.cpu();
             long start = System.nanoTime();
-            for (Future<Boolean> client : threads.invokeAll(clients)) {
-                client.get();
+            long minNanos = writes ? 0 : MIN_READ_TIME.toNanos();
+            List<Callable<Integer>> clients = new ArrayList<>();
+            for (S3Socket socket : connections) {
+                clients.add(() -> {
+                    int sent = 0;
+                    for (int i = next.getAndIncrement();
+                            i < REQUESTS || System.nanoTime() - start < minNanos;
+                            i = next.getAndIncrement()) {
+                        if (socket.send(requests.get(i % REQUESTS), writes ? size : 0) != size && !writes) {
+                            throw new IOException(store.name() + " returned an object of another size.");
+                        }
+                        sent++;
+                    }
+                    return sent;
+                });
+            }
+            int total = 0;
+            for (Future<Integer> client : threads.invokeAll(clients)) {
+                total += client.get();
             }
             return new Round(
-                    REQUESTS * 1e9 / (System.nanoTime() - start),
-                    store.cpu().minus(cpu).toNanos() / 1e3 / REQUESTS);
+                    total * 1e9 / (System.nanoTime() - start),
+                    store.cpu().minus(cpu).toNanos() / 1e3 / total);
         }
     }
 
