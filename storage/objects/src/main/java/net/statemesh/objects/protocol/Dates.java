@@ -4,12 +4,10 @@ package net.statemesh.objects.protocol;
 import io.netty.handler.codec.DateFormatter;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Date;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +20,6 @@ public final class Dates {
             .withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter COMPACT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
-    private static final List<String> MONTHS =
-            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     private record Parsed(String text, long millis) {}
 
@@ -48,22 +42,7 @@ public final class Dates {
     }
 
     public static String http(long millis) {
-        LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(millis, 1000), 0, ZoneOffset.UTC);
-        StringBuilder text = new StringBuilder(32)
-                .append(DAYS.get(time.getDayOfWeek().getValue() - 1))
-                .append(", ");
-        appendTwoDigits(text, time.getDayOfMonth()).append(' ');
-        text.append(MONTHS.get(time.getMonthValue() - 1))
-                .append(' ')
-                .append(time.getYear())
-                .append(' ');
-        appendTwoDigits(text, time.getHour()).append(':');
-        appendTwoDigits(text, time.getMinute()).append(':');
-        return appendTwoDigits(text, time.getSecond()).append(" GMT").toString();
-    }
-
-    private static StringBuilder appendTwoDigits(StringBuilder text, int value) {
-        return text.append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
+        return DateFormatter.format(Date.from(Instant.ofEpochMilli(millis)));
     }
 
     /** Returns null for a missing or invalid date, which RFC 9110 says to ignore. */
