@@ -21,7 +21,7 @@ import net.statemesh.identity.CertificateAuthority;
 import net.statemesh.ingress.Limits;
 import net.statemesh.ingress.RouterConfig;
 
-/** The router with the JVM arguments it is shipped with, fed by a real API server. */
+/** The router with the JVM arguments and the environment that the product gives it, fed by a real API server. */
 record RouterProcess(ProxyProcess proxy, int adminPort, Path folder) implements AutoCloseable {
     private static final String JVM = "product/launcher/src/main/product/jvm/ingress.args";
     private static final Duration VALIDITY = Duration.ofDays(2);
@@ -73,8 +73,9 @@ record RouterProcess(ProxyProcess proxy, int adminPort, Path folder) implements 
         command.removeIf(String::isBlank);
         command.addAll(List.of("-cp", classPath, RouterMain.class.getName()));
         command.add(file.toString());
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("MALLOC_ARENA_MAX", "2");
+        Process process = builder.redirectError(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("router.log").toFile()))
                 .start();
         String line = process.inputReader(StandardCharsets.UTF_8).readLine();
