@@ -204,8 +204,10 @@ final class Exchange {
             bodySent = true;
             connection.send(waitingBody.poll());
         }
-        connection.flush();
-        if (!requestComplete) {
+        if (requestComplete) {
+            connection.flushSoon();
+        } else {
+            connection.flush();
             front.readRequest(connection.isWritable());
         }
     }

@@ -80,8 +80,7 @@ final class Http1Back extends SweptHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         super.handlerAdded(added);
-        // A replica may respond and close without reading the whole request. A failed write must not discard that
-        // response.
+        // A failed write must not discard the response of a replica that closed without reading the whole request.
         added.channel().config().setAutoClose(false);
     }
 
@@ -114,8 +113,7 @@ final class Http1Back extends SweptHandler {
         boolean wasSmall = sentBytes <= ALWAYS_ACKNOWLEDGED_BYTES;
         sentBytes += data.readableBytes();
         if (wasSmall && sentBytes > ALWAYS_ACKNOWLEDGED_BYTES) {
-            // The kernel's timeout also runs while a busy replica's window is closed, so rely on the exchange's
-            // timeout.
+            // The kernel's timeout also runs while a busy replica's window is closed, so only the exchange's applies.
             setUserTimeout(0);
         }
         writeLean(data);
@@ -132,6 +130,11 @@ final class Http1Back extends SweptHandler {
             dirty = false;
             flushChannel();
         }
+    }
+
+    void flushSoon() {
+        dirty = false;
+        loop.flushes().add(this);
     }
 
     @Override

@@ -286,7 +286,8 @@ final class Http1Front extends SweptHandler implements Front {
     }
 
     private void next() {
-        if (response.end() || loop.isStopping()) {
+        // The input that is being processed may end with the client's close, which would discard a deferred response.
+        if (response.end(!processing) || loop.isStopping()) {
             linger();
             return;
         }

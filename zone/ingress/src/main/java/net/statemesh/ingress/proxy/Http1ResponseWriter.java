@@ -154,13 +154,19 @@ final class Http1ResponseWriter {
         }
     }
 
-    /** Flushes the response, and returns whether the connection must close. */
-    boolean end() {
+    /** Flushes the response, now or with {@link DeferredFlushes}, and returns whether the connection must close. */
+    boolean end(boolean mayDefer) {
         if (chunking) {
             chunking = false;
             append(Chunk.last());
         }
-        flush();
+        flushBuffer();
+        if (dirty && mayDefer && persistent) {
+            dirty = false;
+            loop.flushes().add(channel);
+        } else {
+            flush();
+        }
         started = false;
         return !persistent;
     }

@@ -45,6 +45,7 @@ public final class RouterLoop {
     private final Bootstrap backBootstrap;
     private final AccessLogBuffer accessLog;
     private final RequestIds requestIds;
+    private final DeferredFlushes flushes;
     private final LoopMetrics metrics = new LoopMetrics();
     private final SweptHandler.Roster roster = new SweptHandler.Roster();
     private final Hold.Parked parked = new Hold.Parked();
@@ -107,6 +108,7 @@ public final class RouterLoop {
         this.backBootstrap = Http1Back.bootstrap(eventLoop, channelType, limits);
         this.accessLog = new AccessLogBuffer(accessLog);
         this.requestIds = new RequestIds(seed);
+        this.flushes = new DeferredFlushes(eventLoop);
         this.scratch = new byte[limits.maxHeadBytes()];
         this.requestHead = new RequestHead(limits.maxHeaders());
         this.responseHead = new ResponseHead(limits.maxHeaders());
@@ -252,6 +254,10 @@ public final class RouterLoop {
 
     RequestIds requestIds() {
         return requestIds;
+    }
+
+    DeferredFlushes flushes() {
+        return flushes;
     }
 
     LoopMetrics metrics() {

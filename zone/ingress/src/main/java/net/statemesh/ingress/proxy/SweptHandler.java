@@ -19,6 +19,7 @@ abstract class SweptHandler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(SweptHandler.class);
 
     private int slot = NOT_LISTED;
+    private boolean isFlushDue;
     private @Nullable ChannelHandlerContext context;
 
     /**
@@ -49,14 +50,27 @@ abstract class SweptHandler extends ChannelInboundHandlerAdapter {
     }
 
     final void flushChannel() {
+        isFlushDue = false;
         context().flush();
+    }
+
+    final void markFlushDue() {
+        isFlushDue = true;
+    }
+
+    final void flushIfDue() {
+        if (isFlushDue) {
+            flushChannel();
+        }
     }
 
     final void writeAndFlush(Object message) {
         context().writeAndFlush(message);
     }
 
+    /** Closing discards unflushed writes, so a {@link DeferredFlushes deferred flush} happens first. */
     final void closeChannel() {
+        flushIfDue();
         context().close();
     }
 
