@@ -4,15 +4,17 @@ package net.statemesh.bench.chain;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 import net.statemesh.evm.crypto.Keccak256;
@@ -25,16 +27,22 @@ import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
 
 /**
- * Token payments that four validators on this machine take in, and how long each waits until it is final. All payments are signed before;
- * sending them and watching the blocks costs processor time of the same machine.
+ * Measures how many token transfers four validators on this machine finalize, and how long each takes. The transfers are
+ * signed in advance, but sending them and following the blocks uses the same CPUs. A client pauses while too many of its
+ * transfers are pending, so a slow machine is saturated without overflowing the transaction pool.
  */
 public final class ChainBenchmark implements Benchmark {
     private static final int VALIDATORS = Integer.getInteger("statemesh.bench.chain.validators", 4);
     static final int HOLDERS = 400;
-    static final int RATE = Integer.getInteger("statemesh.bench.chain.rate", 3_200);
+    /** The most transfers per second that are offered. The default is a third above the target of 4,500. */
+    static final int RATE = Integer.getInteger("statemesh.bench.chain.rate", 6_000);
+    /** The rate of the warm-up and of the finality measurement, which must not saturate the machine. */
+    static final int MODERATE_RATE = Math.min(RATE / 2, 1_600);
+
     static final int SECONDS = Integer.getInteger("statemesh.bench.chain.seconds", 60);
     static final int WARM_UP_SECONDS = Integer.getInteger("statemesh.bench.chain.warmup", 150);
     private static final int SENDS_PER_SECOND = 50;
+    private static final int MAX_PENDING = 12_000;
     private static final int SIGNATURES = 50_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -48,9 +56,9 @@ public final class ChainBenchmark implements Benchmark {
         TokenLoad load = new TokenLoad(HOLDERS);
         try (ChainNodes network = network(NodeJvm.plain(), Protocol.LATEST, load)) {
             List<RpcClient> nodes = start(network, load);
-            measure(out, "warmup", network, nodes, load, RATE / 2, WARM_UP_SECONDS);
+            measure(out, "warmup", network, nodes, load, MODERATE_RATE, WARM_UP_SECONDS);
             measure(out, "full", network, nodes, load, RATE, SECONDS);
-            measure(out, "half", network, nodes, load, RATE / 2, SECONDS / 2);
+            measure(out, "half", network, nodes, load, MODERATE_RATE, SECONDS / 2);
         }
         double micros = signatureMicros(load);
         out.figure("chain-signature", micros, "us");
@@ -119,24 +127,26 @@ public final class ChainBenchmark implements Benchmark {
         List<List<Send>> sends = signed(nodes.size(), load, rate, seconds);
         Watch watch = new Watch(nodes.getFirst());
         Duration cpuBefore = network.cpu();
-        AtomicInteger refused = new AtomicInteger();
-        List<Thread> clients = new ArrayList<>();
+        List<Client> clients = IntStream.range(0, nodes.size())
+                .mapToObj(node -> new Client(nodes.get(node), sends.get(node), MAX_PENDING / nodes.size(), watch))
+                .toList();
         long start = System.nanoTime();
-        for (int node = 0; node < nodes.size(); node++) {
-            RpcClient client = nodes.get(node);
-            List<Send> own = sends.get(node);
-            clients.add(Thread.ofVirtual().start(() -> send(client, own, start, watch, refused)));
+        long end = start + TimeUnit.SECONDS.toNanos(seconds);
+        List<Thread> threads = clients.stream()
+                .map(client -> Thread.ofVirtual().start(() -> client.run(start, end)))
+                .toList();
+        for (Thread thread : threads) {
+            thread.join();
         }
-        for (Thread client : clients) {
-            client.join();
-        }
-        int sent = rate / SENDS_PER_SECOND * SENDS_PER_SECOND * seconds;
         double sendingSeconds = (System.nanoTime() - start) / 1e9;
-        watch.await(sent - refused.get());
+        int sent = clients.stream().mapToInt(client -> client.sent).sum();
+        int refused = clients.stream().mapToInt(client -> client.refused).sum();
+        watch.await(sent - refused);
+        clients.forEach(client -> client.unsent.forEach(send -> send.holders.forEach(load::takeBack)));
         double allSeconds = (watch.lastNanos - start) / 1e9;
         out.figure("chain-" + phase + "-offered", sent / sendingSeconds, "payments/s");
         out.figure("chain-" + phase + "-final", watch.latencies.size() / allSeconds, "payments/s");
-        out.figure("chain-" + phase + "-refused", refused.get(), "payments");
+        out.figure("chain-" + phase + "-refused", refused, "payments");
         out.figure(
                 "chain-" + phase + "-cpu",
                 network.cpu().minus(cpuBefore).toNanos() / 1e3 / watch.latencies.size(),
@@ -154,57 +164,85 @@ public final class ChainBenchmark implements Benchmark {
         return sorted.length == 0 ? 0 : sorted[(int) Math.min(sorted.length - 1L, Math.round(sorted.length * share))];
     }
 
-    /** One request, ready to go. */
+    /** A batch request with one transfer for each of {@code holders}. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Send(byte[] request, List<String> hashes) {
-        static Send of(List<Bytes> payments) {
+    private record Send(byte[] request, List<String> hashes, List<Integer> holders) {
+        static Send of(TokenLoad load, List<Integer> holders) {
+            List<Bytes> payments = holders.stream().map(load::payment).toList();
             return new Send(
                     RpcClient.request(payments),
                     payments.stream()
                             .map(each -> Keccak256.hash(each.shared()).toString())
-                            .toList());
+                            .toList(),
+                    holders);
         }
     }
 
-    /** By node: the payments of one holder all go to one node. */
+    /** Returns the requests for each node. A holder uses only one node, so the lists can be signed in parallel. */
     private static List<List<Send>> signed(int nodes, TokenLoad load, int rate, int seconds) {
-        List<List<Send>> sends = lists(nodes);
-        int holder = 0;
-        for (int i = 0; i < seconds * SENDS_PER_SECOND; i++) {
-            List<List<Bytes>> payments = lists(nodes);
-            for (int k = 0; k < rate / SENDS_PER_SECOND; k++) {
-                holder = (holder + 1) % load.holderCount();
-                payments.get(holder % nodes).add(load.payment(holder));
-            }
-            for (int node = 0; node < nodes; node++) {
-                sends.get(node).add(Send.of(payments.get(node)));
-            }
-        }
-        return sends;
+        int perSend = rate / SENDS_PER_SECOND;
+        return IntStream.range(0, nodes)
+                .parallel()
+                .mapToObj(node -> IntStream.range(0, seconds * SENDS_PER_SECOND)
+                        .mapToObj(send -> Send.of(
+                                load,
+                                IntStream.range(send * perSend, (send + 1) * perSend)
+                                        .map(payment -> payment % load.holderCount())
+                                        .filter(holder -> holder % nodes == node)
+                                        .boxed()
+                                        .toList()))
+                        .toList())
+                .toList();
     }
 
-    private static <T> List<List<T>> lists(int count) {
-        return Stream.<List<T>>generate(ArrayList::new).limit(count).toList();
-    }
+    /** Sends one node's requests on schedule until the time is over. Its counters are read after its thread has ended. */
+    private static final class Client {
+        final Deque<Send> unsent;
+        int sent;
+        int refused;
+        private final RpcClient node;
+        private final Semaphore window;
+        private final Watch watch;
 
-    private static void send(RpcClient client, List<Send> sends, long start, Watch watch, AtomicInteger refused) {
-        try {
-            for (int i = 0; i < sends.size(); i++) {
-                long due = start + TimeUnit.SECONDS.toNanos(1) / SENDS_PER_SECOND * i;
-                TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-                Send send = sends.get(i);
-                Long now = System.nanoTime();
-                send.hashes.forEach(hash -> watch.sent.put(hash, now));
-                refused.addAndGet(send.hashes.size() - client.send(send.request));
+        Client(RpcClient node, List<Send> sends, int maxPending, Watch watch) {
+            this.node = node;
+            this.watch = watch;
+            unsent = new ArrayDeque<>(sends);
+            window = new Semaphore(maxPending);
+        }
+
+        void run(long startNanos, long endNanos) {
+            try {
+                for (long due = startNanos;
+                        !unsent.isEmpty() && System.nanoTime() < endNanos;
+                        due += TimeUnit.SECONDS.toNanos(1) / SENDS_PER_SECOND) {
+                    TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+                    int count = unsent.getFirst().hashes.size();
+                    if (!window.tryAcquire(count, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                        return;
+                    }
+                    send(unsent.removeFirst());
+                }
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException("a node no longer accepts transfers", e);
             }
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException("a node does not take payments any more", e);
+        }
+
+        private void send(Send send) throws IOException {
+            Pending pending = new Pending(System.nanoTime(), window);
+            send.hashes.forEach(hash -> watch.sent.put(hash, pending));
+            int rejected = send.hashes.size() - node.send(send.request);
+            window.release(rejected);
+            sent += send.hashes.size();
+            refused += rejected;
         }
     }
+
+    private record Pending(long sentNanos, Semaphore window) {}
 
     /** Follows the blocks of one node. */
     private static final class Watch {
-        final Map<String, Long> sent = new ConcurrentHashMap<>();
+        final Map<String, Pending> sent = new ConcurrentHashMap<>();
         final ConcurrentLinkedQueue<Long> latencies = new ConcurrentLinkedQueue<>();
         volatile long lastNanos;
         final AtomicInteger blocks = new AtomicInteger();
@@ -228,10 +266,11 @@ public final class ChainBenchmark implements Benchmark {
                     }
                     long now = System.nanoTime();
                     for (JsonNode hash : block.get("transactions")) {
-                        Long then = sent.remove(hash.textValue());
-                        if (then != null) {
-                            latencies.add(now - then);
+                        Pending pending = sent.remove(hash.textValue());
+                        if (pending != null) {
                             lastNanos = now;
+                            latencies.add(now - pending.sentNanos);
+                            pending.window.release();
                         }
                     }
                     blocks.incrementAndGet();

@@ -27,12 +27,12 @@ public final class ReleaseComparison {
                     new Side("release", releaseNodes, ChainBenchmark.start(releaseNodes, releaseLoad), releaseLoad);
             Side current =
                     new Side("current", currentNodes, ChainBenchmark.start(currentNodes, currentLoad), currentLoad);
-            release.measure("warmup", ChainBenchmark.RATE / 2, ChainBenchmark.WARM_UP_SECONDS);
-            current.measure("warmup", ChainBenchmark.RATE / 2, ChainBenchmark.WARM_UP_SECONDS);
+            release.measure("warmup", ChainBenchmark.MODERATE_RATE, ChainBenchmark.WARM_UP_SECONDS);
+            current.measure("warmup", ChainBenchmark.MODERATE_RATE, ChainBenchmark.WARM_UP_SECONDS);
             // This order cancels a steady change in the machine's load.
             for (Side side : List.of(release, current, current, release)) {
                 side.measure("full", ChainBenchmark.RATE, ChainBenchmark.SECONDS);
-                side.measure("half", ChainBenchmark.RATE / 2, ChainBenchmark.SECONDS / 2);
+                side.measure("half", ChainBenchmark.MODERATE_RATE, ChainBenchmark.SECONDS / 2);
             }
         }
     }

@@ -78,6 +78,11 @@ final class TokenLoad {
         return signed(holder, Optional.of(token), data("transfer(address,uint256)", to.toWord(), Word.ONE), GAS);
     }
 
+    /** Reuses the nonce of this holder's last payment, which was never sent. */
+    void takeBack(int holder) {
+        nonces[holder]--;
+    }
+
     private Bytes signed(int holder, Optional<Address> to, Bytes data, long gas) {
         return new TransactionDraft(DevNetwork.CHAIN_ID, nonces[holder]++, Word.ZERO, MAX_FEE, gas, to, Word.ZERO, data)
                 .sign(holders.get(holder));
