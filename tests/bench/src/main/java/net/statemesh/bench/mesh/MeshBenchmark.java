@@ -105,6 +105,11 @@ public final class MeshBenchmark implements Benchmark {
         out.ratio("mesh-throughput", Figures.median(megabits[0]) / Figures.median(megabits[1]));
         out.figure("plain-wireguard-round-trip", Figures.median(millis[1]), "ms");
         out.figure("mesh-added-round-trip", Figures.median(millis[0]) - Figures.median(millis[1]), "ms");
+        List<String> names = List.of("mesh", "plain-wireguard");
+        for (int side = 0; side < names.size(); side++) {
+            out.rounds(names.get(side) + "-throughput", megabits[side], "Mbit/s");
+            out.rounds(names.get(side) + "-round-trip", millis[side], "ms");
+        }
     }
 
     /** The machine has no rules or filters, and the best MTU for the link. */
