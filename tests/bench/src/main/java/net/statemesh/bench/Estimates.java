@@ -29,10 +29,10 @@ final class Estimates {
             entry("failover-kubernetes", 7), // 235 s of requests
             entry("failover-volume", 17), // two zones, each with 20 losses and a restart after each
             entry("files", 5), // 7 rounds
-            entry("first-use", 5), // a start of 96 s, and four commands of up to a minute
+            entry("first-use", 6), // a start of 96 s, and four commands of up to a minute
             entry("lachesis", 2), // 17 passes
             entry("mesh", 4), // 14 windows of 4 s, then membership changes
-            entry("mesh-kernel", 4), // 2 JVMs start in a guest, then 30 windows of 2 s
+            entry("mesh-kernel", 3), // 2 JVMs start in a guest, then 30 windows of 2 s
             entry("mesh-membership", 2), // 13 rounds of 1 s
             entry("mounted-volumes", 6), // 240 s of windows
             entry("network", 3), // 81 windows of 1 s
