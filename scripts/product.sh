@@ -52,8 +52,8 @@ train_now() {
   train_in_foreground
 }
 
-# Trains the caches of the CLI and the storage service, and the one that all other processes can share. The zone's start repays most of that
-# time, whereas a training in the background would slow down its first minutes. The zone also works if the training fails.
+# Trains the caches of the CLI and the storage service, and the one that all other processes can share. A training in the background
+# would slow down the zone's first minutes. The zone also works if the training fails.
 train_before_up() {
   [ -z "${STATEMESH_NO_TRAINING:-}" ] && [ -w "$product/aot" ] || return 0
   . "$product/bin/caches.sh"
