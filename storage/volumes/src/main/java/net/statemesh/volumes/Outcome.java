@@ -7,6 +7,8 @@ import java.time.Duration;
 enum Outcome {
     DONE,
     WAITS_FOR_NODES,
+    /** Each attempt reads the index of the backup, and the bucket's owner may pay for every request. */
+    RESTORE_WAITS_FOR_NODES,
     FAILED;
 
     /** Returns the time for which the task does not run again. */
@@ -14,7 +16,7 @@ enum Outcome {
         return switch (this) {
             case DONE -> Duration.ZERO;
             case WAITS_FOR_NODES -> Duration.ofMillis(500);
-            case FAILED -> Duration.ofSeconds(5);
+            case RESTORE_WAITS_FOR_NODES, FAILED -> Duration.ofSeconds(5);
         };
     }
 }

@@ -156,7 +156,10 @@ final class Reconciliation {
         if (!complaint.isEmpty()) {
             return Outcome.FAILED;
         }
-        return waitsForNodes ? Outcome.WAITS_FOR_NODES : Outcome.DONE;
+        if (!waitsForNodes) {
+            return Outcome.DONE;
+        }
+        return restoration.status() == null ? Outcome.WAITS_FOR_NODES : Outcome.RESTORE_WAITS_FOR_NODES;
     }
 
     /** Returns whether the volume was taken over from a lost catalog. */
