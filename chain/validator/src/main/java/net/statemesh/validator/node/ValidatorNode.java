@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import net.statemesh.evm.crypto.Keccak256;
 import net.statemesh.evm.crypto.SignatureRecovery;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.interpreter.CodeCache;
@@ -16,7 +17,6 @@ import net.statemesh.evm.precompile.VdfVerification;
 import net.statemesh.evm.transaction.InvalidTransactionException;
 import net.statemesh.evm.transaction.SenderChecks;
 import net.statemesh.evm.transaction.Transaction;
-import net.statemesh.evm.transaction.TransactionReader;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.Ledger;
@@ -63,7 +63,7 @@ public final class ValidatorNode implements AutoCloseable {
     private final Parts parts;
     private final NodeSettings settings;
     private final SignatureRecovery recovery = SignatureRecovery.fastest();
-    private final RecentSenders senders;
+    private final SenderChecks checks;
     private final RocksStore store;
     private final TransactionPool pool;
     private final List<BlockListener> listeners = new CopyOnWriteArrayList<>();
@@ -74,8 +74,7 @@ public final class ValidatorNode implements AutoCloseable {
     private ValidatorNode(NodeSettings settings, Parts parts) throws IOException, WrongChainException {
         this.parts = parts;
         this.settings = settings;
-        senders =
-                new RecentSenders(new SenderChecks(settings.network().genesis().chainId(), false, recovery));
+        checks = new SenderChecks(settings.network().genesis().chainId(), false, recovery);
         BlstLibrary.load();
         store = parts.keep(RocksStore.open(settings.folder().resolve(STORE)));
         pool = new TransactionPool(PoolLimits.DEFAULT, Accounts.of(store));
@@ -175,13 +174,8 @@ public final class ValidatorNode implements AutoCloseable {
 
     /** Reuses a pooled transaction, because most arrive several times and sender recovery is expensive. */
     private SignedTransaction read(Bytes encoded) throws InvalidTransactionException {
-        Transaction transaction = TransactionReader.read(encoded);
-        var known = pool.find(transaction.hash());
-        return known.isPresent() ? known.get() : verify(transaction, encoded);
-    }
-
-    private SignedTransaction verify(Transaction transaction, Bytes encoded) throws InvalidTransactionException {
-        return new SignedTransaction(transaction, encoded, senders.sender(transaction));
+        var known = pool.find(Keccak256.hash(encoded.shared()));
+        return known.isPresent() ? known.get() : SignedTransaction.read(encoded, checks);
     }
 
     /**
@@ -190,7 +184,7 @@ public final class ValidatorNode implements AutoCloseable {
      */
     public void submit(Transaction transaction, Bytes encoded)
             throws InvalidTransactionException, RefusedTransactionException {
-        pool.add(verify(transaction, encoded), System.currentTimeMillis(), true);
+        pool.add(SignedTransaction.of(transaction, encoded, checks), System.currentTimeMillis(), true);
     }
 
     /** Adds a listener. It is called on the core thread and must not block. */
