@@ -68,6 +68,7 @@ final class CustomerLife {
             type("apps", verb, "played-mine");
         }
         type("list");
+        assertThat(statemesh.run("templates", "list").out()).contains("wordpress");
         // a master that is quick leaves the command nothing to watch
         zone.stopMaster();
         type("domains", "add", "played-mine.example", "--app", "played-mine");
@@ -97,7 +98,9 @@ final class CustomerLife {
         kubectl("port-forward", pod, ":80");
         kubectl("get", "pods", "--watch", "--request-timeout=1s");
         kubectl("delete", pod);
-        type("delete", "played-mine", "--yes");
+        StateMeshCommand.Result deleted =
+                statemesh.run("delete", "played-mine", "--yes", "--project", MasterLife.PROJECT);
+        assertThat(deleted.exitCode()).as(deleted.err()).isZero();
     }
 
     private void runs() {

@@ -36,6 +36,12 @@ abstract class RolesContract {
             calls.removeIf(call -> call.verb().equals("get")
                     && call.namespace().equals(PriceList.NAMESPACE)
                     && Set.of(PriceList.NAME, BillingNames.CONFIG_MAP).contains(call.name()));
+            // These base roles cover no deploys on push. `apps delete` looks for a Source anyway, and accepts the
+            // refusal.
+            calls.removeIf(call -> !call.allowed()
+                    && call.user().equals(CustomerLife.NAME)
+                    && call.verb().equals("get")
+                    && call.resource().equals("sources"));
             calls.addAll(DemandedRights.of(admin, PlayedCloud.MASTER));
             List<Holder> holders = List.of(
                     Holder.of(admin, PlayedCloud.MASTER, List.of(SystemNames.MASTERS_GROUP), calls),
