@@ -110,7 +110,8 @@ suite_classes() {
     grep -rqsF "@Tag(\"${tags%% *}\")" "$root/$folder/src/test/java" || continue
     [ $# = 0 ] || [ -n "$(for name; do find "$root/$folder/src/test/java" -name "${name%%.*}.java"; done)" ] || continue
     found=$(junit "$folder" discover --scan-classpath="$root/$folder/target/test-classes" --include-tag="$tags" --details=flat) || return
-    all+=$(grep -oE '\[class:[^]]+' <<<"$found" | sort -u | sed "s#^\[class:#$folder #" || true)$'\n'
+    # The segment after the engine names the class, but its type differs for a parameterized class.
+    all+=$(sed -nE "s#.*\[engine:junit-jupiter\]/\[[^:]+:([^]]+).*#$folder \1#p" <<<"$found" | sort -u)$'\n'
   done
   [ $# -gt 0 ] || grep . <<<"$all" || fail "No test has the tags '$tags'."
   for name; do
@@ -121,7 +122,8 @@ suite_classes() {
 
 # usage: run_class FOLDER CLASS TAGS RESULT_FOLDER   prints the output, and writes `PASSED FAILED SECONDS COMMIT` into RESULT_FOLDER/result
 run_class() {
-  local started=$SECONDS status=0 passed failed selector="uid:[engine:junit-jupiter]/[class:${2//\$/]/[nested-class:}]"
+  local started=$SECONDS status=0 passed failed selector=class:$2
+  [[ $2 != *\$* ]] || selector="uid:[engine:junit-jupiter]/[class:${2//\$/]/[nested-class:}]"
   rm -rf "$4"; mkdir -p "$4"
   timeout=$class_timeout_seconds junit "$1" execute --select="$selector" --include-tag="$3" --details=tree --reports-dir="$4" 2>&1 \
     | tee "$4/output.txt" || status=$?
