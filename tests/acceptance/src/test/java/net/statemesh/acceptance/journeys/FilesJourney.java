@@ -17,6 +17,12 @@ final class FilesJourney extends Journey implements Journey.WithFinish {
             busybox sha256sum /data/secret-name
             """;
 
+    /**
+     * The caches can serve a read while the metadata service is being replaced. A change needs the service, whose
+     * replacement on a busy zone can take longer than the two minutes for which a mount waits.
+     */
+    private static final String CHECK = "busybox touch /data/checked; busybox sha256sum /data/secret-name";
+
     private String checksum;
     private int entries;
 
@@ -72,9 +78,8 @@ final class FilesJourney extends Journey implements Journey.WithFinish {
     void verify() {
         eventually(() -> assertThat(Replicas.ready(owner(), "web"))
                 .hasSize(2)
-                .allSatisfy(pod -> assertThat(exec(owner(), pod, "busybox sha256sum /data/secret-name")
-                                .succeeded())
-                        .isEqualTo(checksum)));
+                .allSatisfy(
+                        pod -> assertThat(exec(owner(), pod, CHECK).succeeded()).isEqualTo(checksum)));
         List<JsonNode> replicas = awaitReplicas(owner(), "web", 2);
         entries++;
         exec(owner(), replicas.getFirst(), "echo entry >>/data/log").succeeded();
