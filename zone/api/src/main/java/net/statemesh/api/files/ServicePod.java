@@ -32,6 +32,11 @@ public final class ServicePod {
                                 "-XX:-UsePerfData",
                                 "-Xms16m",
                                 "-Xmx256m",
+                                // Only sustained load reaches the optimizing compiler; the start does not (ADR 119).
+                                "-XX:Tier4InvocationThreshold=50000",
+                                "-XX:Tier4MinInvocationThreshold=6000",
+                                "-XX:Tier4CompileThreshold=150000",
+                                "-XX:Tier4BackEdgeThreshold=400000",
                                 "--enable-native-access=ALL-UNNAMED",
                                 "-cp",
                                 "/opt/statemesh/lib/*",
