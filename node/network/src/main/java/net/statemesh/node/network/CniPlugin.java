@@ -8,7 +8,8 @@ import java.util.Map;
 /**
  * The CNI plugin (specification 0.4.0) that containerd runs for each pod. It forwards the request to {@link PodLinks},
  * and fails ADD if that is not running. It is written in Perl, which every Debian and Ubuntu has, because a JVM would
- * start more slowly than the pod.
+ * start more slowly than the pod. It uses Perl's built-in socket calls, because loading IO::Socket would take most of
+ * its time.
  */
 final class CniPlugin {
     static final String NAME = "statemesh";
@@ -20,18 +21,19 @@ final class CniPlugin {
             # SPDX-License-Identifier: Apache-2.0
             # Forwards the request to this node's agent and prints its response.
             use strict;
-            use warnings;
-            use IO::Socket::UNIX;
 
+            my ($AF_UNIX, $SOCK_STREAM, $SHUT_WR) = (1, 1, 1);
             my $path = 'SOCKET';
             $SIG{PIPE} = 'IGNORE';
             local $/;
             my $network = <STDIN> // '';
-            my $agent = IO::Socket::UNIX->new(Peer => $path);
-            if ($agent) {
+            my $agent;
+            if (socket($agent, $AF_UNIX, $SOCK_STREAM, 0) && connect($agent, pack('S Z108', $AF_UNIX, $path))) {
+                select($agent);
+                $| = 1;
+                select(STDOUT);
                 print $agent map({ "$_=$ENV{$_}\\n" } grep { /^CNI_/ } keys %ENV), "\\n", $network;
-                $agent->flush;
-                shutdown($agent, 1);
+                shutdown($agent, $SHUT_WR);
                 my ($code, $answer) = split(/\\n/, <$agent> // '', 2);
                 if (defined $answer) {
                     print $answer;
