@@ -173,7 +173,7 @@ final class StagedVolume implements AutoCloseable {
                 xfs.grow(point, sizeBytes);
                 grownToBytes = sizeBytes;
             }
-            filesBytes = sizeBytes - Files.getFileStore(point).getUsableSpace();
+            filesBytes = sizeBytes - Libc.fileSystemUse(point).bytes().available();
             return CHECK_INTERVAL;
         }));
     }
