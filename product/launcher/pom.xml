@@ -43,6 +43,10 @@
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
+      <artifactId>csi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.statemesh</groupId>
       <artifactId>daemon</artifactId>
     </dependency>
     <dependency>

@@ -29,11 +29,15 @@ import net.statemesh.storage.StorageConfig;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.tower.TowerConfig;
 
-/** {@code RehearsalZone FOLDER}: the files of a zone with one node that needs no network of its own: all of it on loopback. */
+/** {@code RehearsalZone FOLDER} writes the files of a zone that runs entirely on loopback. */
 public final class RehearsalZone {
+    static final String NODE = "node-1";
+
+    /** This node runs only a storage service, because a volume needs two replicas. */
+    static final String STORAGE_NODE = "node-2";
+
     private static final int FIRST_PORT = 20_000;
     private static final String LOOPBACK = "127.0.0.1";
-    private static final String NODE = "node-1";
 
     private RehearsalZone() {}
 
@@ -51,7 +55,9 @@ public final class RehearsalZone {
                 api,
                 NetworkPlan.FIRST_OCTET,
                 LOOPBACK + ":" + freePort(http + 1),
-                List.of(new NodeRecord(NODE, "", LOOPBACK, "10." + NetworkPlan.FIRST_OCTET + ".1.0/24")),
+                List.of(
+                        new NodeRecord(NODE, "", LOOPBACK, "10." + NetworkPlan.FIRST_OCTET + ".1.0/24"),
+                        new NodeRecord(STORAGE_NODE, "", LOOPBACK, "10." + NetworkPlan.FIRST_OCTET + ".2.0/24")),
                 List.of());
         JsonFile.write(folder.zoneJson(), zone);
         int rpc = freePort(http + 2);
@@ -84,8 +90,13 @@ public final class RehearsalZone {
         keepStorageToItself(folder, api, freePort(gossip + 2));
     }
 
-    static Path storageConfig(ZoneFolder folder) {
-        return folder.node(NODE).resolve("storage.json");
+    static Path storageConfig(ZoneFolder folder, String node) {
+        return folder.node(node).resolve("storage.json");
+    }
+
+    static StorageConfig readStorageConfig(ZoneFolder folder, String node) throws IOException {
+        return net.statemesh.storage.wire.Json.read(
+                Files.readAllBytes(storageConfig(folder, node)), StorageConfig.class);
     }
 
     static Path controllerConfig(ZoneFolder folder) {
@@ -94,32 +105,35 @@ public final class RehearsalZone {
 
     /** The usual ports and folders may be those of a real node. */
     private static void keepStorageToItself(ZoneFolder folder, int apiPort, int port) throws IOException {
-        Path node = folder.node(NODE);
-        Path file = storageConfig(folder);
-        StorageConfig usual = net.statemesh.storage.wire.Json.read(Files.readAllBytes(file), StorageConfig.class);
-        Voter self = new Voter(NODE, LOOPBACK + ":" + port, LOOPBACK + ":" + freePort(port + 1));
-        PrivateFile.write(
-                file,
-                net.statemesh.storage.wire.Json.bytes(new StorageConfig(
-                        NODE,
-                        self.address(),
-                        LOOPBACK + ":0",
-                        usual.folder(),
-                        0,
-                        node.resolve("run"),
-                        node.resolve("plugins"),
-                        usual.credentials(),
-                        List.of(self),
-                        "")));
+        int raftPort = freePort(port + 1);
+        Voter voter = new Voter(NODE, LOOPBACK + ":" + port, LOOPBACK + ":" + raftPort);
+        moveStorage(folder, NODE, port, voter);
+        moveStorage(folder, STORAGE_NODE, freePort(raftPort + 1), voter);
         if (Json.standard().readTree(Files.readAllBytes(controllerConfig(folder))) instanceof ObjectNode controller) {
             controller
                     .put("apiServer", "https://" + LOOPBACK + ":" + apiPort)
                     .put("address", LOOPBACK + ":0")
                     .put("statusAddress", LOOPBACK + ":0")
-                    .put("nodes", 2) // With fewer, the controller would refuse every claim.
-                    .set("voters", Json.tree(List.of(self)));
+                    .set("voters", Json.tree(List.of(voter)));
             PrivateFile.write(controllerConfig(folder), Json.standard().writeValueAsBytes(controller));
         }
+    }
+
+    private static void moveStorage(ZoneFolder folder, String node, int port, Voter voter) throws IOException {
+        StorageConfig usual = readStorageConfig(folder, node);
+        PrivateFile.write(
+                storageConfig(folder, node),
+                net.statemesh.storage.wire.Json.bytes(new StorageConfig(
+                        node,
+                        LOOPBACK + ":" + port,
+                        LOOPBACK + ":0",
+                        usual.folder(),
+                        0,
+                        folder.node(node).resolve("run"),
+                        folder.node(node).resolve("plugins"),
+                        usual.credentials(),
+                        List.of(voter),
+                        "")));
     }
 
     private static void takeAnyKubeletPort(Path agentFile) throws IOException {

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.rehearsal;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import net.statemesh.identity.AlternativeNames;
 import net.statemesh.identity.CertificateAuthority;
@@ -21,12 +21,13 @@ import net.statemesh.launcher.program.Programs;
 import net.statemesh.launcher.role.KubeconfigAccess;
 
 /**
- * {@code StorageRehearsal FOLDER} runs the storage service and the volume controller of a {@link RehearsalZone} in one
- * process, and gives them a claim. Their cache also serves enrolled nodes and control machines, where the storage
+ * {@code StorageRehearsal FOLDER} runs the storage services and the volume controller of a {@link RehearsalZone} in one
+ * process, uses a volume, and exits. Their cache also serves enrolled nodes and control machines, where the storage
  * service is a Kubernetes client and requests its certificate.
  */
 public final class StorageRehearsal {
     private static final String NAME = "rehearsal";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private StorageRehearsal() {}
 
@@ -36,31 +37,23 @@ public final class StorageRehearsal {
                 "volume-controller",
                 "--config",
                 RehearsalZone.controllerConfig(folder).toString())));
-        start(() -> useApi(folder));
-        Main.main(new String[] {
-            "run", "storage", "--config", RehearsalZone.storageConfig(folder).toString()
-        });
+        start(() -> Main.main(new String[] {
+            "run",
+            "storage",
+            "--config",
+            RehearsalZone.storageConfig(folder, RehearsalZone.NODE).toString()
+        }));
+        start(() -> useApi(folder)).join(TIMEOUT);
+        System.exit(0);
     }
 
-    private static void useApi(ZoneFolder folder) {
+    private static void useApi(ZoneFolder folder) throws IOException, InterruptedException {
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(KubeconfigAccess.read(folder.kubeconfig()))
                 .build()) {
             client.configMaps().inAnyNamespace().inform().close();
-            client.resource(new PersistentVolumeClaimBuilder()
-                            .withNewMetadata()
-                            .withNamespace("default")
-                            .withName(NAME)
-                            .endMetadata()
-                            .withNewSpec()
-                            .withAccessModes("ReadWriteOnce")
-                            .withNewResources()
-                            .addToRequests("storage", new Quantity("1Gi"))
-                            .endResources()
-                            .endSpec()
-                            .build())
-                    .create();
             requestCertificate(client.getKubernetesSerialization());
+            VolumeRehearsal.run(client, RehearsalZone.readStorageConfig(folder, RehearsalZone.STORAGE_NODE), TIMEOUT);
         }
     }
 
@@ -83,8 +76,8 @@ public final class StorageRehearsal {
     }
 
     /** A failure goes to the training's log, and leaves only some classes out of the cache. */
-    private static void start(Work work) {
-        Thread.ofPlatform().daemon().start(() -> {
+    private static Thread start(Work work) {
+        return Thread.ofPlatform().daemon().start(() -> {
             try {
                 work.run();
             } catch (Exception e) {
