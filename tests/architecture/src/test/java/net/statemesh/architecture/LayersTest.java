@@ -98,7 +98,7 @@ class LayersTest {
             lifecycle: host services control components api billing bridge cli client cluster contracts daemon deploy \
                 directory errors evm gateway identity join kube-embedded machine node payments s3-client tower validator \
                 volumes
-            launcher: host services control components node-join lifecycle api cli client cluster contracts daemon \
+            launcher: host services control components node-join lifecycle api cli client cluster contracts csi daemon \
                 datapath deploy errors evm files gateway identity images join machine mesh network node payments \
                 s3-client storage tower validator zone
 
