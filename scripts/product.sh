@@ -58,6 +58,6 @@ train_before_up() {
   [ -z "${STATEMESH_NO_TRAINING:-}" ] && [ -w "$product/aot" ] || return 0
   . "$product/bin/caches.sh"
   ! caches_fit "$product" || return 0
-  say "Training the AOT caches that make commands and the zone start faster. This takes up to a minute, once."
+  say "Training the AOT caches that make commands and the zone start faster. This takes about a minute, once."
   train_in_foreground cli controllers storage < /dev/null >&2 || true
 }
