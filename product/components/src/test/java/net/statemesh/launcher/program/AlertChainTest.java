@@ -116,8 +116,9 @@ class AlertChainTest {
                 .contains(
                         "EHLO example.test",
                         "AUTH PLAIN " + Base64.getEncoder().encodeToString(("\0ops\0" + PASSWORD).getBytes(UTF_8)));
-        assertThat(OperatorAlerts.changes(prometheus.alerts(), Set.of("node-2")))
-                .isEqualTo(Map.of("node-1", true, "node-2", false));
+        assertThat(OperatorAlerts.changes(prometheus.alerts(), Set.of("node-2", "node-3")))
+                .as("node-1 has failed, node-2 is still unhealthy, and node-3 has recovered")
+                .isEqualTo(Map.of("node-1", true, "node-3", false));
 
         MonitoringWatch watch = new MonitoringWatch(zone.folder, rules.labels());
         for (String name : List.of(Prometheus.NAME, Alertmanager.NAME)) {
