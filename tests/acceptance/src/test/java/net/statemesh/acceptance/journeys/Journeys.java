@@ -61,6 +61,10 @@ final class Journeys implements AutoCloseable {
         return Stream.concat(alone, together);
     }
 
+    Stream<DynamicTest> performOneAtATime() {
+        return remaining().map(capability -> perform(capability, ExecutionMode.SAME_THREAD));
+    }
+
     private DynamicTest perform(Capability capability, ExecutionMode mode) {
         return test(capability, "is performed", mode, journey -> {
             journey.perform();

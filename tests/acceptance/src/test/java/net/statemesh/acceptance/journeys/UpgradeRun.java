@@ -58,11 +58,12 @@ abstract class UpgradeRun {
         }
     }
 
+    /** The release reserves no CPU time for its towers. Under the load of several journeys, a node can lose its seat and be drained. */
     @TestFactory
     @Order(1)
     final Stream<DynamicTest> theReleaseStoresData() throws IOException {
         assertThat(jvms()).isNotEmpty().allMatch(this::isOfTheRelease);
-        return journeys.perform();
+        return journeys.performOneAtATime();
     }
 
     @TestFactory
