@@ -99,7 +99,6 @@ final class BillingElection implements AutoCloseable, MeterBinder {
         } catch (StateMeshException e) {
             report(e.sentence() + " " + String.join(" ", e.evidence()));
         } catch (KubernetesClientException e) {
-            administrator.close();
             report(String.valueOf(e.getMessage()));
         }
         return lease.isPresent() || !isReplicated ? RENEWAL : POLL;

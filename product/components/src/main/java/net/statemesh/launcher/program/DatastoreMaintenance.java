@@ -38,7 +38,6 @@ final class DatastoreMaintenance {
 
     private DatastoreMaintenance() {}
 
-    /** @param administrator is shared with the loop that reopens it after a failure */
     static Parts start(ZoneFolder folder, AdministratorClient administrator) {
         Parts loops = new Parts();
         EtcdFirewall firewall = new EtcdFirewall();

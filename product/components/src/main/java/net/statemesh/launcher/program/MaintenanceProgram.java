@@ -101,19 +101,14 @@ final class MaintenanceProgram implements Program {
 
     private static Duration followBilling(ZoneFolder folder, AdministratorClient administrator) throws IOException {
         ControlMachine machine = ControlMachine.read(folder);
-        try {
-            if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED
-                    && new ControlLedger(plane(), machine).isDue(administrator.get())) {
-                try (Closeable _ = ControlLock.take(folder)) {
-                    new ControlLedger(plane(), ControlMachine.read(folder)).follow(administrator.get());
-                    LOG.info("event=billing-reconfigured");
-                }
+        if (machine.record().phase() == ControlRecord.Phase.ESTABLISHED
+                && new ControlLedger(plane(), machine).isDue(administrator.get())) {
+            try (Closeable _ = ControlLock.take(folder)) {
+                new ControlLedger(plane(), ControlMachine.read(folder)).follow(administrator.get());
+                LOG.info("event=billing-reconfigured");
             }
-            return BILLING_INTERVAL;
-        } catch (KubernetesClientException e) {
-            administrator.close();
-            throw e;
         }
+        return BILLING_INTERVAL;
     }
 
     private static ControlPlane plane() {

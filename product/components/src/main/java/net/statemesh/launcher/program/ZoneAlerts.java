@@ -67,15 +67,10 @@ final class ZoneAlerts {
     private static void repeat(Parts parts, ZoneFolder folder, String name, Duration interval, Step step) {
         AdministratorClient administrator = parts.keep(new AdministratorClient(folder));
         parts.keep(Daemon.start(name, FORESEEN, () -> {
-            try {
-                if (ControlMachine.read(folder).record().phase() == ControlRecord.Phase.ESTABLISHED) {
-                    step.run(administrator.get());
-                }
-                return interval;
-            } catch (KubernetesClientException e) {
-                administrator.close();
-                throw e;
+            if (ControlMachine.read(folder).record().phase() == ControlRecord.Phase.ESTABLISHED) {
+                step.run(administrator.get());
             }
+            return interval;
         }));
     }
 }
