@@ -56,21 +56,22 @@ final class ZoneAlerts {
         ReceiverSync receiver = new ReceiverSync(folder, Host.services(), rules);
         OperatorAlerts operators = new OperatorAlerts(rules, new Prometheus(folder)::alerts, false);
         try (RoleLife life = new RoleLife();
+                AdministratorClient administrator = new AdministratorClient(folder);
                 Parts parts = new Parts()) {
             parts.keep(Daemon.start("monitoring-watch", FORESEEN, new MonitoringWatch(folder, rules.labels())));
-            repeat(parts, folder, "alert-receiver", RECEIVER_INTERVAL, receiver::follow);
-            repeat(parts, folder, "operator-alerts", OPERATOR_INTERVAL, operators::deliver);
+            parts.keep(repeat("alert-receiver", RECEIVER_INTERVAL, folder, administrator, receiver::follow));
+            parts.keep(repeat("operator-alerts", OPERATOR_INTERVAL, folder, administrator, operators::deliver));
             life.untilSignalled();
         }
     }
 
-    private static void repeat(Parts parts, ZoneFolder folder, String name, Duration interval, Step step) {
-        AdministratorClient administrator = parts.keep(new AdministratorClient(folder));
-        parts.keep(Daemon.start(name, FORESEEN, () -> {
+    private static Daemon repeat(
+            String name, Duration interval, ZoneFolder folder, AdministratorClient administrator, Step step) {
+        return Daemon.start(name, FORESEEN, () -> {
             if (ControlMachine.read(folder).record().phase() == ControlRecord.Phase.ESTABLISHED) {
                 step.run(administrator.get());
             }
             return interval;
-        }));
+        });
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Path;
+import java.util.List;
 import net.statemesh.launcher.pki.ZoneIdentity;
 
 /** Kubernetes clients of the zone's processes: mutual TLS with the files of one identity. */
@@ -27,13 +28,30 @@ public final class RoleClient {
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
+    /** Returns the files that a client of this identity reads once, when it is created. */
+    public static List<Path> credentialFiles(Path pki, String identity) {
+        return List.of(authority(pki), certificate(pki, identity), key(pki, identity));
+    }
+
     private static ConfigBuilder config(String server, Path pki, String identity) {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server)
-                .withCaCertFile(pki.resolve("zone-ca.crt").toString())
-                .withClientCertFile(pki.resolve(identity + ".crt").toString())
-                .withClientKeyFile(pki.resolve(identity + ".key").toString())
+                .withCaCertFile(authority(pki).toString())
+                .withClientCertFile(certificate(pki, identity).toString())
+                .withClientKeyFile(key(pki, identity).toString())
                 .withClientKeyAlgo("EC")
                 .withNamespace("default");
+    }
+
+    private static Path authority(Path pki) {
+        return pki.resolve("zone-ca.crt");
+    }
+
+    private static Path certificate(Path pki, String identity) {
+        return pki.resolve(identity + ".crt");
+    }
+
+    private static Path key(Path pki, String identity) {
+        return pki.resolve(identity + ".key");
     }
 }
