@@ -59,6 +59,14 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(4)
+    class WithFullQuota extends FullQuota {
+        WithFullQuota() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Order(5)
     class Machines extends EnrolledMachines {
         Machines() {
             super(zone());

@@ -106,6 +106,15 @@ abstract class ZonePromises<Z extends Zone> extends ZoneSubjects<Z> {
     @Nested
     @Execution(CONCURRENT)
     @Alone
+    class WithFullQuota extends FullQuota {
+        WithFullQuota() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Execution(CONCURRENT)
+    @Alone
     class LosingMasters extends MasterLoss {
         LosingMasters() {
             super(zone());

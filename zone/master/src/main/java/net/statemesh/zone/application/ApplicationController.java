@@ -29,7 +29,6 @@ import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.KubeletValidation;
 import net.statemesh.api.validation.PodAnnotations;
 import net.statemesh.api.validation.Violation;
-import net.statemesh.daemon.Backoff;
 import net.statemesh.zone.cache.ApplicationIndex;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -84,7 +83,7 @@ public final class ApplicationController implements AutoCloseable {
     private final MountWriter mounts;
     private final AdmittedReplicas admission;
     private final RandomNames names = new RandomNames();
-    private final Refusals refusals = new Refusals(System::nanoTime, new Backoff(Refusals.PAUSE, Refusals.PAUSE));
+    private final Refusals refusals = new Refusals(System::nanoTime);
     private final WrittenApplications written = new WrittenApplications();
     private final AddressGrants addresses;
     private final WorkQueue<ObjectKey> queue;
@@ -227,7 +226,7 @@ public final class ApplicationController implements AutoCloseable {
                     .toList();
             actions.perform(application, allowed, pods);
             // The change that caused this reconciliation has cancelled the scheduled retry.
-            queue.addAfter(key, Refusals.PAUSE);
+            queue.addAfter(key, refusals.pauseLeft(key));
         } else {
             List<Action> admitted = replacements.admit(application, seen.pods(), plan.actions()).stream()
                     .map(action -> action instanceof Action.Create(Pod pod, String reason)
@@ -247,7 +246,9 @@ public final class ApplicationController implements AutoCloseable {
             if (!refusal.isEmpty()) {
                 refusals.note(key, application, refusal);
                 plan = ApplicationPlanner.plan(observe(key, application, id, refusal));
-                queue.addAfter(key, Refusals.PAUSE);
+                queue.addAfter(key, refusals.pauseLeft(key));
+            } else if (admitted.stream().anyMatch(Action.Create.class::isInstance)) {
+                refusals.forget(key);
             }
         }
         plan.runs().forEach(this::start);

@@ -15,18 +15,16 @@ import net.statemesh.zone.cache.ObjectKey;
  * status update would trigger retries in a tight loop.
  */
 public final class Refusals {
-    /** The retry interval for an application. */
-    static final Duration PAUSE = Duration.ofSeconds(15);
+    /** A rejection is often transient, for example while a quota still counts a pod that has just been deleted. */
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
 
     private record Refused(String uid, long generation, String why, long untilNanos, int inARow) {}
 
     private final Map<ObjectKey, Refused> refused = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
-    private final Backoff pauses;
 
-    public Refusals(LongSupplier nanoTime, Backoff pauses) {
+    public Refusals(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.pauses = pauses;
     }
 
     /** Returns the rejection message for this generation of the owner, or empty if a retry is allowed. */
@@ -41,6 +39,12 @@ public final class Refusals {
         return holds ? Optional.of(last.why()) : Optional.empty();
     }
 
+    /** Returns the time until a retry is allowed. */
+    public Duration pauseLeft(ObjectKey key) {
+        Refused last = refused.get(key);
+        return Duration.ofNanos(last == null ? 0 : Math.max(0, last.untilNanos() - nanoTime.getAsLong()));
+    }
+
     public void note(ObjectKey key, HasMetadata owner, String why) {
         Refused last = refused.get(key);
         int inARow = last == null ? 1 : last.inARow() + 1;
@@ -50,7 +54,7 @@ public final class Refusals {
                         owner.getMetadata().getUid(),
                         generation(owner),
                         why,
-                        nanoTime.getAsLong() + pauses.after(inARow).toNanos(),
+                        nanoTime.getAsLong() + PAUSES.after(inARow).toNanos(),
                         inARow));
     }
 

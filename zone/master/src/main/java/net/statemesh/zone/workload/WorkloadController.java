@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import net.statemesh.daemon.Backoff;
 import net.statemesh.machine.Parts;
 import net.statemesh.zone.application.Refusals;
 import net.statemesh.zone.application.Replacements;
@@ -35,8 +34,6 @@ public final class WorkloadController implements AutoCloseable {
     private static final int WORKERS = 4;
     /** The polling interval for a lagging cache. */
     private static final Duration CACHE_POLL = Duration.ofMillis(50);
-    /** A rejection is often transient, for example for a missing service account, webhook or quota. */
-    private static final Backoff REFUSAL_PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
 
     private final KubernetesClient client;
     private final WorkloadCache cache;
@@ -45,7 +42,7 @@ public final class WorkloadController implements AutoCloseable {
     private final Replacements replacements;
     private final PlanWriter writer;
     private final Clock clock;
-    private final Refusals refusals = new Refusals(System::nanoTime, REFUSAL_PAUSES);
+    private final Refusals refusals = new Refusals(System::nanoTime);
     private final Parts parts = new Parts();
     private final Thread starter;
 
@@ -128,7 +125,7 @@ public final class WorkloadController implements AutoCloseable {
             refusals.note(owner, workload, refusal);
             queue.add(key);
         } else if (refused.isPresent()) {
-            queue.addAfter(key, REFUSAL_PAUSES.first());
+            queue.addAfter(key, refusals.pauseLeft(owner));
         } else if (writes.stream().anyMatch(write -> !(write instanceof Write.Tell))) {
             refusals.forget(owner);
         }

@@ -16,8 +16,8 @@ public sealed interface Action {
     /**
      * Deletes the pod with this name and UID.
      *
-     * @param nobodyLeftToEndIt whether to force the deletion because the node is gone or dead; a returning agent
-     *     stops pods that are not in the API
+     * @param nobodyLeftToEndIt whether to force the deletion because the node cannot confirm it; a returning
+     *     agent stops pods that are not in the API
      */
     record End(String name, String uid, boolean nobodyLeftToEndIt, String reason, String message) implements Action {}
 }

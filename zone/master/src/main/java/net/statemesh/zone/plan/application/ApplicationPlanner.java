@@ -34,14 +34,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Failed, lost and fully drained replicas are then deleted. An invalid spec changes nothing else, unless it stops
  * the application. Otherwise {@link Rollout} chooses the replicas to create and remove, separately for the stable and
  * the canary revision. Ready replicas behind an entrypoint drain for {@code drainSeconds} before deletion, and creation
- * is limited by the project's quota and by {@link SpendAdmission}. An application with volumes replaces its replica
- * without draining, and without overlap except in a virtual machine's live migration.
+ * is limited by the project's quota ({@link QuotaShortage}) and by {@link SpendAdmission}. An application with volumes
+ * replaces its replica without draining, and without overlap except in a virtual machine's live migration.
  *
  * <p>The plan ends with the status, the due runs, and the time at which to plan again.
  */
 public final class ApplicationPlanner {
     /** Limits the pods created per pass and revision, so that one application cannot delay the others. */
     static final int MAX_CREATES = 50;
+
+    private static final String NO_QUOTA = ", and the project's quota has no capacity for its replacement beside it";
 
     private final Observation seen;
     private final Roster roster;
@@ -50,6 +52,7 @@ public final class ApplicationPlanner {
     // The UIDs that this plan drains or deletes.
     private final Set<String> leaving = new HashSet<>();
     private int withheldByQuota;
+    private @Nullable Duration quotaDelay;
     private @Nullable LiveMigration migration;
 
     private ApplicationPlanner(Observation seen) {
@@ -150,8 +153,38 @@ public final class ApplicationPlanner {
                 live,
                 replica -> roster.isLeaving(replica) || roster.moveLeft(replica).isPresent());
         rollout.removals().forEach(removal -> remove(removal, spec));
-        create(application, rollout.create(), revision, numbers);
+        int withheld = create(application, rollout.create(), revision, numbers);
         endReplaced(replicas, wanted, revision);
+        // The API server counts a deleted pod a little longer, so its refusal must not stop a second replica.
+        boolean isRefused = seen.isRefusedByQuota()
+                && (live.size() >= wanted
+                        || replicas.stream().anyMatch(replica -> roster.life(replica) == NodeLife.DEAD));
+        int missing = isRefused ? rollout.create() : withheld;
+        if (missing > 0 && leaving.isEmpty()) {
+            QuotaShortage shortage = new QuotaShortage(seen, roster, replicas, missing);
+            shortage.unreachable().forEach(this::endUnreachable);
+            if (missing == rollout.create()) {
+                shortage.nextToLeave().ifPresent(replica -> stopBeforeReplacement(replica, shortage, spec));
+            }
+        }
+    }
+
+    private void endUnreachable(Replica replica) {
+        String reason = roster.life(replica) == NodeLife.DEAD ? Reason.NODE_DEAD : Reason.NODE_LOST;
+        end(replica, true, reason, roster.why(replica, reason) + NO_QUOTA);
+    }
+
+    private void stopBeforeReplacement(Replica replica, QuotaShortage shortage, ApplicationSpec spec) {
+        String why = roster.why(replica, Reason.NODE_DRAINED) + NO_QUOTA;
+        if (shortage.replicas().size() > 1) {
+            drainOrEnd(replica, spec, Reason.NODE_DRAINED, why);
+            return;
+        }
+        quotaDelay = shortage.delayLeft().orElse(null);
+        if (quotaDelay == null) {
+            // No other replica takes the requests, so a drain period would only extend the downtime.
+            end(replica, Reason.NODE_DRAINED, why);
+        }
     }
 
     /**
@@ -193,12 +226,16 @@ public final class ApplicationPlanner {
         return planned.isUnderWay() || !planned.endings().isEmpty();
     }
 
-    /** Drains the replica first if it may have requests in flight. */
     private void remove(Rollout.Removal removal, ApplicationSpec spec) {
         Replica replica = removal.replica();
         boolean isRebalanced = removal.reason().equals(Reason.NODE_DRAINED) && !roster.isLeaving(replica);
         String cause = isRebalanced ? Reason.REBALANCED : removal.reason();
         String reason = spec.stopped() ? Reason.APPLICATION_STOPPED : cause;
+        drainOrEnd(replica, spec, reason, why(replica, reason));
+    }
+
+    /** Drains the replica first if it may have requests in flight. */
+    private void drainOrEnd(Replica replica, ApplicationSpec spec, String reason, String why) {
         if (replica.ready() && spec.drainSeconds() > 0 && !spec.entrypoints().isEmpty()) {
             leaving.add(replica.uid());
             actions.add(new Action.Drain(
@@ -206,9 +243,9 @@ public final class ApplicationPlanner {
                     replica.uid(),
                     reason,
                     "replica " + replica.name() + where(replica) + " gets no new requests and stops in "
-                            + spec.drainSeconds() + " s: " + why(replica, reason)));
+                            + spec.drainSeconds() + " s: " + why));
         } else {
-            end(replica, reason);
+            end(replica, reason, why);
         }
     }
 
@@ -244,12 +281,16 @@ public final class ApplicationPlanner {
     }
 
     private void end(Replica replica, String reason, String why) {
+        end(replica, roster.nobodyIsLeft(replica), reason, why);
+    }
+
+    private void end(Replica replica, boolean isForced, String reason, String why) {
         if (ended.add(replica.uid())) {
             leaving.add(replica.uid());
             actions.add(new Action.End(
                     replica.name(),
                     replica.uid(),
-                    roster.nobodyIsLeft(replica),
+                    isForced,
                     reason,
                     "deleted replica " + replica.name() + where(replica) + ": " + why));
         }
@@ -270,9 +311,10 @@ public final class ApplicationPlanner {
                         : ", and its volumes move to a new replica");
     }
 
-    private void create(Application application, int wanted, String revision, ReplicaNumbers numbers) {
+    /** Returns how many of the wanted replicas do not fit the quota. */
+    private int create(Application application, int wanted, String revision, ReplicaNumbers numbers) {
         if (wanted == 0) {
-            return;
+            return 0;
         }
         PodBlueprint blueprint = blueprint(application, revision);
         Pod first = blueprint.pod(numbers.next());
@@ -282,6 +324,7 @@ public final class ApplicationPlanner {
             Pod pod = i == 0 ? first : blueprint.pod(numbers.next());
             actions.add(new Action.Create(pod, Reason.REPLICA_CREATED));
         }
+        return wanted - allowed;
     }
 
     private PodBlueprint blueprint(Application application, String revision) {
@@ -298,6 +341,7 @@ public final class ApplicationPlanner {
                         replicas.stream().map(roster::pauseLeft).flatMap(Optional::stream),
                         replicas.stream().map(roster::moveLeft).flatMap(Optional::stream),
                         replicas.stream().map(this::drainLeft).flatMap(Optional::stream),
+                        Stream.ofNullable(quotaDelay),
                         Stream.ofNullable(releases.recheckAfter()),
                         Stream.ofNullable(timetable.recheckAfter()),
                         Stream.ofNullable(migration).flatMap(planned -> planned.recheckAfter().stream()),

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.billing.Pause;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.validation.Violation;
@@ -69,6 +70,11 @@ public record Observation(
                 watchingSince,
                 now,
                 List.of());
+    }
+
+    /** Returns whether the API server has just rejected a pod for a quota, other than one that pauses the project. */
+    boolean isRefusedByQuota() {
+        return refusal.contains("exceeded quota") && Pause.inRefusal(refusal).isEmpty();
     }
 
     /**

@@ -193,9 +193,8 @@ final class StatusSummary {
             return paused.map(pause -> new Trouble(pause.reason(), pause.message(), true));
         }
         if (!seen.refusal().isEmpty()) {
-            boolean quota = seen.refusal().contains("exceeded quota");
             return Optional.of(new Trouble(
-                    quota ? Reason.QUOTA_EXCEEDED : Reason.REPLICA_NOT_CREATED,
+                    seen.isRefusedByQuota() ? Reason.QUOTA_EXCEEDED : Reason.REPLICA_NOT_CREATED,
                     "the API server refuses a replica: " + seen.refusal(),
                     true));
         }
@@ -232,10 +231,17 @@ final class StatusSummary {
                         + canary.stable().getSpec().number() + " serves the rest";
         String whole = canary == null ? Reason.ALL_REPLICAS_READY : Reason.CANARY;
         switch (phase) {
-            case SERVING ->
+            case SERVING -> {
+                // A replica that is about to move may wait for quota while all replicas serve.
+                Optional<Trouble> noQuota = trouble.filter(found -> Reason.QUOTA_EXCEEDED.equals(found.reason()));
                 conditions
                         .set(ConditionTypes.SERVING, true, whole, progress)
-                        .set(ConditionTypes.PROGRESSING, false, whole, progress);
+                        .set(
+                                ConditionTypes.PROGRESSING,
+                                false,
+                                noQuota.map(Trouble::reason).orElse(whole),
+                                noQuota.map(Trouble::message).orElse(progress));
+            }
             case STOPPED, STOPPING -> {
                 String reason = spec.stopped()
                         ? Reason.STOPPED_BY_USER
