@@ -280,7 +280,7 @@ public final class ApplicationController implements AutoCloseable {
                 releases.of(key, uid),
                 zone.get(),
                 violations(application, project),
-                quota == null ? Allowance.UNLIMITED : Allowance.left(quota, pods.ofProject(key.namespace())),
+                quota == null ? Allowance.UNLIMITED : Allowance.left(quota, pods.ofProject(key.namespace()), nodes),
                 nodes,
                 node -> drainedBy.apply(key, node),
                 refusal,

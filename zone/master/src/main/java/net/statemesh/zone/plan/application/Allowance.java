@@ -10,11 +10,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import net.statemesh.api.Gpus;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.Sidecars;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.project.ProjectQuota;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,19 @@ public record Allowance(long cpuMillis, long memoryBytes, long pods) {
                 quota.cpu() == null ? Long.MAX_VALUE : Quantities.cpuMillis(quota.cpu()) - used.cpuMillis(),
                 quota.memory() == null ? Long.MAX_VALUE : Quantities.bytes(quota.memory()) - used.memoryBytes(),
                 quota.pods() == null ? Long.MAX_VALUE : quota.pods() - used.pods());
+    }
+
+    /**
+     * Returns the remaining quota without the terminating pods of lost nodes, which cannot confirm a deletion. Kubernetes also stops
+     * counting such a pod when its grace period ends.
+     */
+    public static Allowance left(ProjectQuota quota, Collection<Pod> pods, Function<String, NodeLife> nodes) {
+        return left(quota, pods.stream().filter(pod -> !isStuck(pod, nodes)).toList());
+    }
+
+    private static boolean isStuck(Pod pod, Function<String, NodeLife> nodes) {
+        String node = pod.getSpec().getNodeName();
+        return pod.isMarkedForDeletion() && node != null && nodes.apply(node) == NodeLife.LOST;
     }
 
     public static Allowance used(Collection<Pod> pods) {

@@ -157,8 +157,7 @@ public final class ApplicationPlanner {
         endReplaced(replicas, wanted, revision);
         // The API server counts a deleted pod a little longer, so its refusal must not stop a second replica.
         boolean isRefused = seen.isRefusedByQuota()
-                && (live.size() >= wanted
-                        || replicas.stream().anyMatch(replica -> roster.life(replica) == NodeLife.DEAD));
+                && (live.size() >= wanted || replicas.stream().anyMatch(roster::isUnreachable));
         int missing = isRefused ? rollout.create() : withheld;
         if (missing > 0 && leaving.isEmpty()) {
             QuotaShortage shortage = new QuotaShortage(seen, roster, replicas, missing);

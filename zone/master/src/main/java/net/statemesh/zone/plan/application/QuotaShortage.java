@@ -8,7 +8,6 @@ import java.util.Optional;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
-import net.statemesh.api.node.NodeLife;
 
 /**
  * Chooses the replicas that must stop before their replacements start, because the project's quota has no capacity for both. Without
@@ -23,10 +22,7 @@ record QuotaShortage(Observation seen, Roster roster, List<Replica> replicas, in
 
     /** Returns replicas on dead and lost nodes, which serve nothing and use quota until their deletion is forced. */
     List<Replica> unreachable() {
-        return replicas.stream()
-                .filter(replica -> roster.life(replica) == NodeLife.DEAD || roster.life(replica) == NodeLife.LOST)
-                .limit(missing)
-                .toList();
+        return replicas.stream().filter(roster::isUnreachable).limit(missing).toList();
     }
 
     /** Returns the next replica that must leave its node. A ready one is returned only if all replicas are ready. */

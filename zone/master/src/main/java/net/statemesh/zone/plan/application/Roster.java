@@ -84,6 +84,10 @@ public final class Roster {
         return Optional.ofNullable(moveTimeLeft.get(replica.uid()));
     }
 
+    boolean isUnreachable(Replica replica) {
+        return life(replica) == NodeLife.DEAD || life(replica) == NodeLife.LOST;
+    }
+
     /** Returns whether its node is gone or dead, and so cannot confirm a deletion. */
     public boolean nobodyIsLeft(Replica replica) {
         return life(replica) == NodeLife.GONE || life(replica) == NodeLife.DEAD;

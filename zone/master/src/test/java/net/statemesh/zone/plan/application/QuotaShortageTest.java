@@ -4,13 +4,16 @@ package net.statemesh.zone.plan.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
+import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.billing.Pause;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.project.ProjectQuota;
 import org.junit.jupiter.api.Test;
 
 /** An application whose replicas use all of the project's quota. */
@@ -18,7 +21,7 @@ class QuotaShortageTest {
     private static final String REFUSAL = "pods is forbidden: exceeded quota: statemesh-project";
 
     private final Fixture zone = new Fixture(0);
-    private long podQuota;
+    private int podQuota;
 
     @Test
     void replicaOfADeadNodeReleasesItsQuotaForTheReplacement() {
@@ -48,8 +51,28 @@ class QuotaShortageTest {
         Pod lost = zone.pods.getFirst();
         zone.nodes = node -> node.equals("node-1") ? NodeLife.LOST : NodeLife.READY;
         lost.getMetadata().setDeletionTimestamp(zone.now.toString());
+        zone.refusal = REFUSAL;
 
-        assertDeletes(step(), lost, true, Reason.NODE_LOST);
+        assertThat(removals()).singleElement().isInstanceOfSatisfying(Action.End.class, end -> {
+            assertThat(end.uid()).isEqualTo(lost.getMetadata().getUid());
+            assertThat(end.nobodyLeftToEndIt()).isTrue();
+        });
+    }
+
+    /** A forced deletion would let another storage driver detach the volume from a node that may still write. */
+    @Test
+    void replicaWithAVolumeOnALostNodeIsReplacedWithoutAForcedDeletion() {
+        zone.spec(zone.application.getSpec().toBuilder()
+                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null)))
+                .build());
+        serve(1);
+        zone.pods.getFirst().getMetadata().setDeletionTimestamp(zone.now.toString());
+        zone.nodes = _ -> NodeLife.SILENT;
+        assertThat(step().actions()).as("while the node may return").isEmpty();
+
+        zone.nodes = _ -> NodeLife.LOST;
+
+        assertThat(step().actions()).singleElement().isInstanceOf(Action.Create.class);
     }
 
     @Test
@@ -154,7 +177,7 @@ class QuotaShortageTest {
     }
 
     private Plan step() {
-        zone.allowance = new Allowance(Long.MAX_VALUE, Long.MAX_VALUE, podQuota - zone.pods.size());
+        zone.allowance = Allowance.left(new ProjectQuota(null, null, podQuota, null), zone.pods, zone.nodes);
         return zone.step();
     }
 
