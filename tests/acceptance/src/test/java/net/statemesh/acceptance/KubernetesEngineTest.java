@@ -67,6 +67,14 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(5)
+    class WithInterruptedPull extends InterruptedPull {
+        WithInterruptedPull() {
+            super(zone());
+        }
+    }
+
+    @Nested
+    @Order(6)
     class Machines extends EnrolledMachines {
         Machines() {
             super(zone());

@@ -16,6 +16,9 @@ public final class Reason {
     public static final String VOLUME_NOT_MOUNTED = "VolumeNotMounted";
     public static final String IMAGE_VOLUME_NOT_PERSISTENT = "ImageVolumeNotPersistent";
     public static final String IMAGE_PULL_FAILED = "ImagePullFailed";
+    /** The network or the registry has interrupted a pull, and the node will try again. */
+    public static final String IMAGE_PULL_INTERRUPTED = "ImagePullInterrupted";
+
     public static final String CRASH_LOOPING = "CrashLooping";
     public static final String PORT_NOT_LISTENING = "PortNotListening";
     public static final String PROBE_FAILED = "ProbeFailed";

@@ -209,6 +209,7 @@ public final class Rollout {
     private static boolean hasRun(String reason) {
         return switch (reason) {
             case Reason.IMAGE_PULL_FAILED,
+                    Reason.IMAGE_PULL_INTERRUPTED,
                     Reason.UNSCHEDULABLE,
                     Reason.QUOTA_EXCEEDED,
                     Reason.BEYOND_SPEND_LIMIT,
@@ -226,7 +227,7 @@ public final class Rollout {
 
     private static String sentence(String reason, String message) {
         return switch (reason) {
-            case Reason.IMAGE_PULL_FAILED -> "its image cannot be pulled";
+            case Reason.IMAGE_PULL_FAILED, Reason.IMAGE_PULL_INTERRUPTED -> "its image cannot be pulled";
             case Reason.CRASH_LOOPING -> "its container keeps exiting";
             case Reason.PORT_NOT_LISTENING -> "it is running, but not listening on its declared port";
             case Reason.UNSCHEDULABLE ->

@@ -35,7 +35,7 @@ public class RolloutErrors {
     /** Returns the code for a failure reason, or {@link #FAILED} if it has no specific code. */
     public static ErrorCode forReason(String reason) {
         return switch (reason) {
-            case Reason.IMAGE_PULL_FAILED -> IMAGE_PULL_FAILED;
+            case Reason.IMAGE_PULL_FAILED, Reason.IMAGE_PULL_INTERRUPTED -> IMAGE_PULL_FAILED;
             case Reason.CRASH_LOOPING -> CRASHED;
             case Reason.PORT_NOT_LISTENING -> PORT_NOT_LISTENING;
             case Reason.UNSCHEDULABLE -> NO_CAPACITY;

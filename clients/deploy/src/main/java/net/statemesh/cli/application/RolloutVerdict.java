@@ -42,7 +42,7 @@ sealed interface RolloutVerdict {
     /**
      * Reasons that a slowly starting application also shows. The caller's timeout decides when they count as failures.
      */
-    Set<String> MAY_BE_STARTING = Set.of(Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED);
+    Set<String> MAY_BE_STARTING = Set.of(Reason.IMAGE_PULL_INTERRUPTED, Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED);
 
     /**
      * The change may still succeed.

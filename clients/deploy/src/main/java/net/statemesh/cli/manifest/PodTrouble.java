@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.ImagePulls;
 import net.statemesh.api.Reason;
 
 /**
@@ -46,7 +47,9 @@ public record PodTrouble(String pod, String container, String reason, String wor
             return Optional.empty();
         }
         if (!USUAL.contains(waiting) && !waiting.equals("CrashLoopBackOff")) {
-            String reason = NO_IMAGE.contains(waiting) ? Reason.IMAGE_PULL_FAILED : "";
+            boolean isInterrupted = ImagePulls.isInterruption(
+                    status.at("/state/waiting/message").asText());
+            String reason = NO_IMAGE.contains(waiting) && !isInterrupted ? Reason.IMAGE_PULL_FAILED : "";
             return Optional.of(new PodTrouble(
                     pod,
                     "",

@@ -107,7 +107,7 @@ class RolloutVerdictTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED})
+    @ValueSource(strings = {Reason.IMAGE_PULL_INTERRUPTED, Reason.PORT_NOT_LISTENING, Reason.PROBE_FAILED})
     void anApplicationThatDoesNotAnswerYetMayStillBeStarting(String reason) {
         ApplicationStatus status = new ApplicationStatus(
                 Phase.FAILED,

@@ -41,6 +41,7 @@ class ProgressTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             state: {waiting: {reason: ErrImagePull, message: no tag}}                       | ImagePullFailed | is waiting: ErrImagePull: no tag
+            state: {waiting: {reason: ErrImagePull, message: TLS handshake timeout}}        | ''              | TLS handshake timeout
             state: {waiting: {reason: CreateContainerConfigError, message: no secret}}      | ''              | no secret
             restartCount: 1, lastState: {terminated: {exitCode: 3}}                         | ''              | exit code 3
             restartCount: 3, lastState: {terminated: {exitCode: 3}}                         | CrashLooping    | exit code 3

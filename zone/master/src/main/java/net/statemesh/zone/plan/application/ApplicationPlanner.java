@@ -333,9 +333,7 @@ public final class ApplicationPlanner {
 
     /** Returns the time until the plan could change without an event, for example when a drain or deadline expires. */
     private @Nullable Duration recheckAfter(List<Replica> replicas, ReleasePlan releases, Timetable timetable) {
-        boolean starting = replicas.stream()
-                .anyMatch(replica -> replica.state() == ReplicaState.NOT_READY
-                        && (replica.trouble() == null || !replica.trouble().lasting()));
+        boolean starting = replicas.stream().anyMatch(ApplicationPlanner::canMissItsDeadline);
         return Stream.of(
                         replicas.stream().map(roster::pauseLeft).flatMap(Optional::stream),
                         replicas.stream().map(roster::moveLeft).flatMap(Optional::stream),
@@ -349,5 +347,11 @@ public final class ApplicationPlanner {
                 .filter(Duration::isPositive)
                 .min(Comparator.naturalOrder())
                 .orElse(null);
+    }
+
+    private static boolean canMissItsDeadline(Replica replica) {
+        Trouble trouble = replica.trouble();
+        boolean isUnready = replica.state() == ReplicaState.NOT_READY;
+        return trouble == null ? isUnready : !trouble.lasting() && (isUnready || trouble.isInterruptedPull());
     }
 }

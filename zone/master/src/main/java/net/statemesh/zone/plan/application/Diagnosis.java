@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.ImagePulls;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
@@ -88,11 +89,12 @@ public final class Diagnosis {
     private static Optional<Trouble> waiting(Pod pod, ContainerStatus status, ContainerStateWaiting waiting) {
         String reason = Objects.requireNonNullElse(waiting.getReason(), "");
         if (PULL_FAILURES.contains(reason)) {
+            boolean isInterrupted = ImagePulls.isInterruption(waiting.getMessage());
             return Optional.of(new Trouble(
-                    Reason.IMAGE_PULL_FAILED,
+                    isInterrupted ? Reason.IMAGE_PULL_INTERRUPTED : Reason.IMAGE_PULL_FAILED,
                     "image '" + status.getImage() + "' of container '" + status.getName() + "' cannot be pulled: "
                             + words(waiting.getMessage(), reason),
-                    true));
+                    !isInterrupted));
         }
         if (reason.equals(Reason.VOLUME_NOT_MOUNTED)) {
             return Optional.of(new Trouble(reason, words(waiting.getMessage(), reason), false));

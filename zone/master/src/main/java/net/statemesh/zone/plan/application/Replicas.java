@@ -62,6 +62,7 @@ final class Replicas {
         return switch (life) {
             case READY, NOT_READY ->
                 Diagnosis.of(pod)
+                        .map(found -> limitInterruption(found, pod, now, starting))
                         .or(() -> Readiness.trouble(pod, now, starting))
                         .orElse(null);
             case SILENT ->
@@ -71,6 +72,15 @@ final class Replicas {
             case GONE ->
                 new Trouble(Reason.NODE_GONE, "node '" + pod.getSpec().getNodeName() + "' left the zone", false);
         };
+    }
+
+    /** A pull that is still being interrupted at the replica's deadline counts as failed. */
+    private static Trouble limitInterruption(Trouble trouble, Pod pod, Instant now, Duration starting) {
+        Instant deadline =
+                instant(pod.getMetadata().getCreationTimestamp(), now).plus(starting);
+        return trouble.isInterruptedPull() && !now.isBefore(deadline)
+                ? new Trouble(Reason.IMAGE_PULL_FAILED, trouble.message(), true)
+                : trouble;
     }
 
     private static ReplicaState state(Pod pod, NodeLife life, @Nullable Trouble trouble) {

@@ -146,6 +146,21 @@ class ApplicationPlannerTest {
     }
 
     @Test
+    void interruptedPullIsAFailureOnlyAfterTheProgressDeadline() {
+        zone.step();
+        zone.waiting(0, "ErrImagePull", "read: connection reset by peer");
+        Plan retrying = zone.step();
+        assertThat(retrying.status().phase()).isEqualTo(Phase.DEPLOYING);
+        assertThat(serving(retrying).reason()).isEqualTo(Reason.IMAGE_PULL_INTERRUPTED);
+        assertThat(retrying.recheckAfter()).isEqualTo(Readiness.PATIENCE);
+
+        zone.now = zone.now.plusSeconds(zone.application.getSpec().progressDeadlineSeconds());
+        Plan late = zone.step();
+        assertThat(late.status().phase()).isEqualTo(Phase.FAILED);
+        assertThat(serving(late).reason()).isEqualTo(Reason.IMAGE_PULL_FAILED);
+    }
+
+    @Test
     void troubleOfAnOldRevisionIsNoneOfTheNewOne() {
         zone.step();
         for (int i = 0; i < 3; i++) {

@@ -139,6 +139,23 @@ class ReleasePlanTest {
     }
 
     @Test
+    void interruptedPullRollsBackOnlyAtTheDeadline() {
+        serve();
+        deploy("shop:2");
+        zone.waiting(2, "ErrImagePull", "net/http: TLS handshake timeout");
+        zone.step();
+        zone.now = zone.now.plusSeconds(ApplicationSpec.DEFAULT_PROGRESS_DEADLINE_SECONDS - 1);
+        assertThat(zone.step().rollsBack()).isFalse();
+        zone.now = zone.now.plusSeconds(1);
+        assertThat(zone.step().rollsBack()).isTrue();
+        zone.step();
+        assertThat(current().failure()).isNotNull().satisfies(failure -> {
+            assertThat(failure.reason()).isEqualTo(Reason.IMAGE_PULL_FAILED);
+            assertThat(failure.message()).contains("TLS handshake timeout");
+        });
+    }
+
+    @Test
     void releaseThatMakesNoProgressRollsBackAtItsDeadline() {
         serve();
         deploy("shop:2");

@@ -142,6 +142,18 @@ class RunPlannerTest {
     }
 
     @Test
+    void interruptedPullIsWaitedForUntilTheTimeout() {
+        container("Pending", new ContainerStateBuilder().withNewWaiting("dial tcp: i/o timeout", "ErrImagePull"));
+        look(NodeLife.READY);
+        now = now.plusSeconds(599);
+        look(NodeLife.READY);
+        assertState(RunPhase.PENDING, Reason.IMAGE_PULL_INTERRUPTED);
+        now = now.plusSeconds(1);
+        look(NodeLife.READY);
+        assertState(RunPhase.FAILED, Reason.DEADLINE_EXCEEDED);
+    }
+
+    @Test
     void fullQuotaIsWaitedForAsLongAsTheRunMayTake() {
         lookWithoutPod("exceeded quota: pods");
         now = now.plusSeconds(599);
