@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The nodes lose the registry's responses for a while. No other subject can pull an image during this one. */
@@ -14,6 +15,19 @@ abstract class InterruptedPull extends ZoneSubject<Zone> {
 
     InterruptedPull(Zone zone) {
         super(zone);
+    }
+
+    /** A node pulls the sandbox image for its first pod, and reports a failure of that pull only as an event. */
+    @BeforeAll
+    final void runAPodOnEveryNode() {
+        ok(
+                "deploy",
+                "warm",
+                "--image=" + image(),
+                "--port=8080",
+                "--replicas=" + zone.nodes().size(),
+                "--spread=node:required");
+        delete("warm");
     }
 
     @Test
