@@ -22,9 +22,15 @@ public final class Refusals {
 
     private final Map<ObjectKey, Refused> refused = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
+    private final Backoff pauses;
 
     public Refusals(LongSupplier nanoTime) {
+        this(nanoTime, PAUSES);
+    }
+
+    public Refusals(LongSupplier nanoTime, Backoff pauses) {
         this.nanoTime = nanoTime;
+        this.pauses = pauses;
     }
 
     /** Returns the rejection message for this generation of the owner, or empty if a retry is allowed. */
@@ -54,7 +60,7 @@ public final class Refusals {
                         owner.getMetadata().getUid(),
                         generation(owner),
                         why,
-                        nanoTime.getAsLong() + PAUSES.after(inARow).toNanos(),
+                        nanoTime.getAsLong() + pauses.after(inARow).toNanos(),
                         inARow));
     }
 
