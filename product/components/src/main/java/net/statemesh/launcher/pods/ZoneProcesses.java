@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import net.statemesh.api.ImagePulls;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
@@ -132,8 +133,11 @@ public final class ZoneProcesses {
         return pod.getContainers().getFirst().getImage();
     }
 
-    private static boolean isHopeless(Pod pod) {
-        return waiting(pod).anyMatch(state -> HOPELESS.contains(state.getReason()));
+    /** Returns whether the pod cannot start until somebody changes something. The kubelet repeats an interrupted pull by itself. */
+    static boolean isHopeless(Pod pod) {
+        return waiting(pod)
+                .anyMatch(state ->
+                        HOPELESS.contains(state.getReason()) && !ImagePulls.isInterruption(state.getMessage()));
     }
 
     private Stream<Pod> pods() {
