@@ -76,11 +76,12 @@ final class Replicas {
 
     /** A pull that is still being interrupted at the replica's deadline counts as failed. */
     private static Trouble limitInterruption(Trouble trouble, Pod pod, Instant now, Duration starting) {
+        if (!trouble.isInterruptedPull()) {
+            return trouble;
+        }
         Instant deadline =
                 instant(pod.getMetadata().getCreationTimestamp(), now).plus(starting);
-        return trouble.isInterruptedPull() && !now.isBefore(deadline)
-                ? new Trouble(Reason.IMAGE_PULL_FAILED, trouble.message(), true)
-                : trouble;
+        return now.isBefore(deadline) ? trouble : new Trouble(Reason.IMAGE_PULL_FAILED, trouble.message(), true);
     }
 
     private static ReplicaState state(Pod pod, NodeLife life, @Nullable Trouble trouble) {
