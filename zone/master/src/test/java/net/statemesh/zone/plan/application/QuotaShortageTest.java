@@ -29,7 +29,7 @@ class QuotaShortageTest {
         Pod dead = zone.pods.getFirst();
         zone.nodes = node -> node.equals("node-1") ? NodeLife.DEAD : NodeLife.READY;
 
-        assertDeletes(step(), dead, true, Reason.NODE_DEAD);
+        assertDeletes(step().actions(), dead, true, Reason.NODE_DEAD);
         assertThat(step().actions()).singleElement().isInstanceOf(Action.Create.class);
     }
 
@@ -53,10 +53,7 @@ class QuotaShortageTest {
         lost.getMetadata().setDeletionTimestamp(zone.now.toString());
         zone.refusal = REFUSAL;
 
-        assertThat(removals()).singleElement().isInstanceOfSatisfying(Action.End.class, end -> {
-            assertThat(end.uid()).isEqualTo(lost.getMetadata().getUid());
-            assertThat(end.nobodyLeftToEndIt()).isTrue();
-        });
+        assertDeletes(removals(), lost, true, Reason.NODE_LOST);
     }
 
     /** A forced deletion would let another storage driver detach the volume from a node that may still write. */
@@ -115,7 +112,7 @@ class QuotaShortageTest {
         zone.now = zone.now.plus(QuotaShortage.ONLY_REPLICA_DELAY).minusSeconds(1);
         assertThat(step().actions()).isEmpty();
         zone.now = zone.now.plusSeconds(1);
-        assertDeletes(step(), only, false, Reason.NODE_DRAINED);
+        assertDeletes(step().actions(), only, false, Reason.NODE_DRAINED);
         assertThat(step().actions()).singleElement().isInstanceOf(Action.Create.class);
     }
 
@@ -189,8 +186,8 @@ class QuotaShortageTest {
                 .toList();
     }
 
-    private static void assertDeletes(Plan plan, Pod pod, boolean isForced, String reason) {
-        assertThat(plan.actions()).singleElement().isInstanceOfSatisfying(Action.End.class, end -> {
+    private static void assertDeletes(List<Action> actions, Pod pod, boolean isForced, String reason) {
+        assertThat(actions).singleElement().isInstanceOfSatisfying(Action.End.class, end -> {
             assertThat(end.uid()).isEqualTo(pod.getMetadata().getUid());
             assertThat(end.nobodyLeftToEndIt()).isEqualTo(isForced);
             assertThat(end.reason()).isEqualTo(reason);
