@@ -3,12 +3,15 @@ package net.statemesh.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import net.statemesh.builder.rootfs.FileState;
 import net.statemesh.builder.rootfs.RootFolder;
 import net.statemesh.builder.rootfs.Trees;
 import net.statemesh.builder.rootfs.Unpacker;
@@ -16,6 +19,9 @@ import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.SourceArchive;
 import net.statemesh.cli.local.LocalFolder;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,9 +76,26 @@ class IgnoreFilesTest {
     private SourceArchive upload() throws IOException {
         LocalFolder source = LocalFolder.of(folder);
         SourceArchive archive = source.archive(new BuildRequest("shop", "web", source, BuildSettings.DEFAULT, null));
-        archive.writeTo(Files.newOutputStream(pod.resolve("upload.tar")));
-        Unpacker.archive(pod.resolve("upload.tar"), new RootFolder(pod), "");
+        ByteArrayOutputStream upload = new ByteArrayOutputStream();
+        archive.writeTo(upload);
+        Unpacker.archive(saveAsCurrentUser(upload.toByteArray()), new RootFolder(pod), "");
         return archive;
+    }
+
+    /** The entries of an upload belong to root, so an ordinary user can unpack them only with another owner. */
+    private Path saveAsCurrentUser(byte[] upload) throws IOException {
+        FileState own = FileState.of(pod);
+        Path file = pod.resolve("upload.tar");
+        try (TarArchiveInputStream in = new TarArchiveInputStream(new ByteArrayInputStream(upload));
+                TarArchiveOutputStream out = new TarArchiveOutputStream(Files.newOutputStream(file))) {
+            for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                entry.setIds(own.uid(), own.gid());
+                out.putArchiveEntry(entry);
+                in.transferTo(out);
+                out.closeArchiveEntry();
+            }
+        }
+        return file;
     }
 
     private void assertContext(String... expected) throws IOException {
