@@ -67,6 +67,8 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
             run(zone().owner(), "wallet", "withdraw", "all", customer.key());
             long refund =
                     slowly().until(() -> payments.account(customer.address()).withdrawnMicros(), paid -> paid > 0);
+            // The withdrawal is paid as soon as the last root is posted, but earnings wait until that root is final.
+            slowly().until(() -> payments.pending().isEmpty());
             long earned = run(zone().admin(), "node", "earnings", "node-1", "--claim")
                     .findPath("claimedMicros")
                     .asLong();
