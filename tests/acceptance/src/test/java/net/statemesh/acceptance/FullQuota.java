@@ -52,14 +52,7 @@ abstract class FullQuota extends ZoneSubject<Zone> {
         try {
             awaitServingWithout(node);
         } finally {
-            zone.startNode(node);
-            zone.admin()
-                    .kubectl(
-                            "wait",
-                            "node/" + node,
-                            "--for=condition=Ready=true",
-                            "--timeout=" + LIMIT.toSeconds() + "s")
-                    .succeeded();
+            powerOnAndAwaitReady(node);
         }
     }
 

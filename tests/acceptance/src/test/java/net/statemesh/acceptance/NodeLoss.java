@@ -58,10 +58,7 @@ abstract class NodeLoss extends ZoneSubject<Zone> {
         }
         await().untilAsserted(() -> assertThat(events("NodeDead", node)).contains("reached nothing"));
 
-        zone.startNode(node);
-        zone.admin()
-                .kubectl("wait", "node/" + node, "--for=condition=Ready=true", "--timeout=" + LIMIT.toSeconds() + "s")
-                .succeeded();
+        powerOnAndAwaitReady(node);
         await().until(() -> !events("NodeReturned", node).isEmpty());
         await().untilAsserted(() ->
                 assertThat(Replicas.names(zone, Zone.EXAMPLE)).hasSize(3).isNotEqualTo(before));

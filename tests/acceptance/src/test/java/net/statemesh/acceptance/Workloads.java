@@ -89,11 +89,8 @@ abstract class Workloads extends ZoneSubject<Zone> {
                     .doesNotContain(node));
             assertThat(kubectl("exec", "kept-0", "--", "cat", "/data/name")).isEqualTo("kept-0\n");
         } finally {
-            zone.startNode(node);
+            powerOnAndAwaitReady(node);
         }
-        zone.admin()
-                .kubectl("wait", "node/" + node, "--for=condition=Ready=true", WAIT)
-                .succeeded();
         kubectl("delete", "statefulset/kept", "--cascade=foreground", WAIT);
     }
 

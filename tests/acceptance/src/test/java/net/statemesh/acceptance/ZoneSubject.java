@@ -3,6 +3,7 @@ package net.statemesh.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,34 @@ abstract class ZoneSubject<Z extends Zone> {
         await().untilAsserted(
                         () -> assertThat(Replicas.readyOn(zone, application)).hasSize(replicas));
         return Replicas.readyOn(zone, application);
+    }
+
+    /**
+     * Starts a node that lost its power, and waits until it reports that it is ready. {@code kubectl wait} would return
+     * too early: a kubelet's last Ready condition outlasts a short outage, and the new kubelet can report NotReady first.
+     */
+    final void powerOnAndAwaitReady(String node) {
+        JsonNode stale = readyCondition(getNode(node));
+        zone.startNode(node);
+        await().untilAsserted(() -> {
+            JsonNode current = getNode(node);
+            assertThat(readyCondition(current)).isNotEqualTo(stale);
+            assertThat(readyCondition(current).path("status").asText()).isEqualTo("True");
+            assertThat(current.at("/spec/taints").findValuesAsText("key"))
+                    .noneMatch(key -> key.startsWith("node.kubernetes.io/"));
+        });
+    }
+
+    private JsonNode getNode(String name) {
+        return zone.admin().kubectl("get", "node", name, "-o", "json").json();
+    }
+
+    private static JsonNode readyCondition(JsonNode node) {
+        return node.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals("Ready"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** As the example was found. Waits for the others to end: where replicas still are, the next ones are rather not placed. */
