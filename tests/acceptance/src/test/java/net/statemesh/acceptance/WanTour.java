@@ -25,6 +25,24 @@ abstract class WanTour extends ZoneSubject<Zone> {
                 .containsPattern("(?i)node-3 .*relay");
     }
 
+    /** A slow DNS server would otherwise delay each handshake. The rule counts queries for 3.2.1.127.in-addr.arpa. */
+    @Test
+    void theTokenServiceDoesNotLookUpTheNameOfItsClient() {
+        String lookups = zone.admin().on("control-1", """
+                set -e
+                trap 'nft delete table ip lookups' EXIT
+                nft 'add table ip lookups; add chain ip lookups output { type filter hook output priority 0; }'
+                nft 'add rule ip lookups output udp dport 53 @th,160,80 0x01330132013103313237 counter drop'
+                curl -sSk -o /dev/null --interface 127.1.2.3 https://127.0.0.1:10280/token
+                nft list table ip lookups | grep -o 'packets [0-9]*'
+                getent hosts 127.1.2.3 || true
+                nft list table ip lookups | grep -o 'packets [0-9]*'
+                """).succeeded();
+        assertThat(lookups)
+                .as("the queries after the handshake, and after a deliberate lookup")
+                .matches("packets 0\npackets [1-9]\\d*\n");
+    }
+
     @Test
     @Timeout(900)
     void theTourWorksAndNoPlaintextCrossesTheNetwork() {

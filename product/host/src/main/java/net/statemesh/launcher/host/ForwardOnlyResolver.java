@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /**
  * Turns off reverse DNS lookups, which nothing in StateMesh needs. The JDK's HTTPS server makes one before each handshake, so a client whose
  * provider's name server is slow could neither enroll nor get a registry token in time.
+ *
+ * <p>Java uses only the first provider on the class path, and dnsjava has one too. The packaged product and its image therefore list this
+ * module's JAR file first.
  */
 public final class ForwardOnlyResolver extends InetAddressResolverProvider {
     @Override

@@ -60,6 +60,7 @@ class ProductImageTest {
                 "-C",
                 folder.resolve("classes").toString(),
                 "."));
+        Files.copy(root.resolve("lib/launcher.jar"), root.resolve("lib/host-1.jar"));
         image = new ProductImage(new Product(root, home, ""));
     }
 
@@ -75,6 +76,10 @@ class ProductImageTest {
         Command.run(List.of("umoci", "unpack", "--image", layout, bundle.toString()));
         Path root = bundle.resolve("rootfs");
         assertThat(root.resolve("bin")).doesNotExist();
+        assertThat(bundle.resolve("config.json"))
+                .as("the class path, which must begin with the JAR file that has the name resolver")
+                .content()
+                .contains("CLASSPATH=/opt/statemesh/lib/host-1.jar:/opt/statemesh/lib/*");
         String said = Command.run(List.of(
                 "unshare",
                 "--mount",

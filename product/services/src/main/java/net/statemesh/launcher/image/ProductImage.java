@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.images.Digest;
 import net.statemesh.images.ImageBuilder;
@@ -102,13 +103,22 @@ public final class ProductImage {
         addFolder(image, product.root().resolve("jvm"), HOME + "/jvm");
         image.file(RouterPods.CONFIG_FILE, text(routerConfig().toJson()), FILE);
         return image.env("PATH", "/" + JAVA + "/bin")
-                .env("CLASSPATH", "/" + HOME + "/lib/*")
+                .env("CLASSPATH", classPath())
                 .env("LD_LIBRARY_PATH", "/" + NATIVE)
                 .env("MALLOC_ARENA_MAX", "2")
                 .entrypoint("java", "@/" + HOME + "/jvm/cli.args", "net.statemesh.launcher.Main")
                 .user(USER)
                 .workingDirectory("/" + HOME)
                 .build();
+    }
+
+    /** Java uses the first name resolver on the class path, so the JAR file with ours must precede dnsjava. */
+    private String classPath() throws IOException {
+        Stream<String> resolver = jars(name -> name.startsWith("host-")).stream()
+                .map(jar -> jar.getFileName().toString());
+        return Stream.concat(resolver, Stream.of("*"))
+                .map(name -> "/" + HOME + "/lib/" + name)
+                .collect(Collectors.joining(":"));
     }
 
     /** The same in every zone: what differs is in the pod's own definition. */
