@@ -19,31 +19,50 @@ final class PackagedZone implements LossyZone {
     static final Optional<String> BINARIES =
             Optional.ofNullable(System.getProperty("statemesh.binaries")).map("--binaries="::concat);
 
-    private final Product product = new Product();
+    /** With elections, a node that loses its power again and again would be jailed. */
+    private static final List<String> FEATURES = List.of("--no-elections", "--no-billing");
+
+    private final Product product;
     private final JsonNode started;
 
-    /** It has no elections, because a node that loses its power again and again would be jailed. */
     PackagedZone(String... options) throws IOException {
-        this(List.of("--no-elections", "--no-billing"), options);
+        this(new Product(), options);
     }
 
-    private PackagedZone(List<String> features, String... options) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(
-                "up",
-                "--detach",
-                "--https-port",
-                Integer.toString(FreePorts.one()),
-                "--http-port",
-                Integer.toString(FreePorts.one()),
-                "-o",
-                "json"));
+    PackagedZone(Product product, String... options) throws IOException {
+        this(product, FEATURES, options);
+    }
+
+    private PackagedZone(Product product, List<String> features, String... options) throws IOException {
+        this.product = product;
+        started = product.statemesh(up(product, features, options));
+    }
+
+    private static String[] up(Product product, List<String> features, String... options) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("up", "--detach", "-o", "json"));
+        if (!Files.exists(product.folder())) { // An existing zone keeps its ports.
+            arguments.addAll(List.of("--https-port=" + FreePorts.one(), "--http-port=" + FreePorts.one()));
+        }
         arguments.addAll(features);
         arguments.addAll(List.of(options));
-        started = product.statemesh(arguments.toArray(String[]::new));
+        return arguments.toArray(String[]::new);
+    }
+
+    /** Creates the empty machines of a zone on Kubernetes. Without executables, {@code up} stops after that step. */
+    static void createMachines(Product product) throws IOException {
+        ProcessBuilder up =
+                product.command(up(product, FEATURES, "--engine=kubernetes", "--binaries=" + product.home()));
+        try {
+            product.run(up.redirectErrorStream(true));
+        } catch (IOException e) {
+            if (!String.valueOf(e.getMessage()).contains("does not contain etcd")) {
+                throw e;
+            }
+        }
     }
 
     static PackagedZone withBilling(String... options) throws IOException {
-        return new PackagedZone(List.of(), options);
+        return new PackagedZone(new Product(), List.of(), options);
     }
 
     static String[] onKubernetes(String... options) {
@@ -101,6 +120,10 @@ final class PackagedZone implements LossyZone {
 
     @Override
     public void close() throws IOException {
+        remove(product);
+    }
+
+    static void remove(Product product) throws IOException {
         if (Files.exists(product.folder())) {
             product.statemesh("down", "--purge", "--yes");
         }
