@@ -25,8 +25,8 @@ final class Losses {
     private static final String APPLICATION = "hello";
     private static final double PERCENTILE = 0.99;
 
-    /** One power loss: when it happened, when it was known, when all replicas were ready again. */
-    private record Loss(Instant lost, Instant verdict, Instant replaced) {
+    /** One power loss: how many replicas it took, when it happened, when it was known, and when all replicas were ready again. */
+    private record Loss(long replicas, Instant lost, Instant verdict, Instant replaced) {
         long since(Instant end) {
             return Duration.between(lost, end).toMillis();
         }
@@ -59,10 +59,12 @@ final class Losses {
                             lose(zone, watch, zone.nodes().get(i % zone.nodes().size()));
                     losses.add(loss);
                     System.err.printf(
-                            "bench: loss %d of %d, dead after %d ms, replaced after %d ms, %d requests failed so far%n",
+                            "bench: loss %d of %d, dead after %d ms, %d of %d replicas replaced after %d ms, %d requests failed so far%n",
                             losses.size(),
                             LOSSES,
                             loss.since(loss.verdict()),
+                            loss.replicas(),
+                            REPLICAS,
                             loss.since(loss.replaced()),
                             requests.failures().size());
                 }
@@ -75,12 +77,13 @@ final class Losses {
 
     private static Loss lose(LossyZone zone, ZoneWatch watch, String node) throws Exception {
         watch.when("replicas on " + node, () -> watch.hasReplicas(node));
+        long replicas = REPLICAS - watch.readyElsewhere(node);
         Instant since = zone.kill(node);
         Instant verdict = watch.when(node + " dead", () -> watch.isDead(node));
         Instant replaced = watch.when("replicas elsewhere", () -> watch.readyElsewhere(node) == REPLICAS);
         zone.start(node);
         watch.when(node + " used again", () -> watch.isUsed(node));
-        return new Loss(since, verdict, replaced);
+        return new Loss(replicas, since, verdict, replaced);
     }
 
     private void print(Figures out, List<Loss> losses, SteadyRequests requests) {
