@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.statemesh.api.ImagePulls;
+import net.statemesh.api.KubeletCache;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
@@ -133,11 +134,12 @@ public final class ZoneProcesses {
         return pod.getContainers().getFirst().getImage();
     }
 
-    /** Returns whether the pod cannot start until somebody changes something. The kubelet repeats an interrupted pull by itself. */
+    /** Returns whether the pod cannot start until somebody changes something. The kubelet retries after an interrupted pull or a late Secret. */
     static boolean isHopeless(Pod pod) {
         return waiting(pod)
-                .anyMatch(state ->
-                        HOPELESS.contains(state.getReason()) && !ImagePulls.isInterruption(state.getMessage()));
+                .anyMatch(state -> HOPELESS.contains(state.getReason())
+                        && !ImagePulls.isInterruption(state.getMessage())
+                        && !KubeletCache.isCauseOf(state.getMessage()));
     }
 
     private Stream<Pod> pods() {

@@ -16,6 +16,8 @@ class ZoneProcessesTest {
         "ImagePullBackOff, 'Back-off pulling image: ErrImagePull: not found', true",
         "ImagePullBackOff, , true",
         "CrashLoopBackOff, back-off 10s restarting failed container, true",
+        "CreateContainerConfigError, 'failed to sync secret cache: timed out waiting for the condition', false",
+        "CreateContainerConfigError, secret \"ledger\" not found, true",
         "ContainerCreating, , false",
     })
     void installationGivesUpOnlyIfWaitingCannotHelp(String reason, String message, boolean isHopeless) {

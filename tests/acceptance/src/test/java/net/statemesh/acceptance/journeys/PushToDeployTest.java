@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import net.statemesh.acceptance.Actor;
 import net.statemesh.acceptance.InternetGit;
 import net.statemesh.acceptance.InternetRegistry;
@@ -217,31 +219,7 @@ class PushToDeployTest {
     @Test
     void privateImageRunsOnlyWithTheRightLogin(@TempDir Path files) {
         try (InternetRegistry registry = new InternetRegistry(files)) {
-            String image = registry.pushWebServer();
-            // The nodes would trust a public CA without this step.
-            for (String node : setup.zone().nodes()) {
-                Path trusted = setup.zone()
-                        .folder()
-                        .resolve("nodes/" + node + "/etc/statemesh/node/registries/" + registry.host());
-                owner.run(
-                                "install",
-                                "-Dt",
-                                trusted.toString(),
-                                registry.authority().toString())
-                        .succeeded();
-            }
-            String login = "--registry-login=" + InternetRegistry.USER + "@" + registry.host();
-            Function<String, Shell.Result> deploy = password -> owner.shell()
-                    .with("STATEMESH_REGISTRY_PASSWORD", password)
-                    .run(
-                            owner.program(),
-                            "deploy",
-                            "private",
-                            "--image",
-                            image,
-                            "--port=8080",
-                            login,
-                            Shell.LONG_TIMEOUT);
+            Function<String, Shell.Result> deploy = privateDeployment(registry);
             try {
                 assertThat(deploy.apply("mistyped").all())
                         .contains("SM-ROLLOUT-001", "401")
@@ -255,6 +233,34 @@ class PushToDeployTest {
             eventually(() -> assertThat(
                             owner.kubectl("get", "secrets", "-o", "name").succeeded())
                     .doesNotContain("private"));
+        }
+    }
+
+    @Test
+    void pullWaitsForALoginThatReachesTheNodeLate(@TempDir Path files) {
+        try (InternetRegistry registry = new InternetRegistry(files)) {
+            Function<String, Shell.Result> deploy = privateDeployment(registry);
+            try {
+                assertSucceedsWithLateSecrets("private", () -> deploy.apply(InternetRegistry.PASSWORD));
+                assertThat(owner.ok("exec", "private", "--", "/bin/busybox", "ls", "/dev/statemesh-pull-secrets"))
+                        .as("files with credentials")
+                        .isEmpty();
+            } finally {
+                owner.ok("apps", "delete", "private", "--yes");
+            }
+        }
+    }
+
+    @Test
+    void variableWhoseSecretReachesTheNodeLateDoesNotFailTheDeployment(@TempDir Path files) throws IOException {
+        String image = "--image=" + field("application/shop", "spec.containers[0].image");
+        String secret = "--secret=" + Files.writeString(files.resolve("key"), "value") + ":KEY";
+        try {
+            assertSucceedsWithLateSecrets(
+                    "keyed",
+                    () -> owner.statemesh("deploy", "keyed", image, "--port=8080", secret, Shell.LONG_TIMEOUT));
+        } finally {
+            owner.ok("apps", "delete", "keyed", "--yes");
         }
     }
 
@@ -272,6 +278,49 @@ class PushToDeployTest {
                     .toMillis());
         }
         System.out.println("push-to-build-start " + millis.stream().sorted().toList() + " ms");
+    }
+
+    /** Pushes an image, and returns a function that deploys it with a password as the application {@code private}. */
+    private Function<String, Shell.Result> privateDeployment(InternetRegistry registry) {
+        String image = registry.pushWebServer();
+        // The nodes would trust a public CA without this step.
+        for (String node : setup.zone().nodes()) {
+            Path trusted = setup.zone()
+                    .folder()
+                    .resolve("nodes/" + node + "/etc/statemesh/node/registries/" + registry.host());
+            owner.run("install", "-Dt", trusted.toString(), registry.authority().toString())
+                    .succeeded();
+        }
+        String login = "--registry-login=" + InternetRegistry.USER + "@" + registry.host();
+        return password -> owner.shell()
+                .with("STATEMESH_REGISTRY_PASSWORD", password)
+                .run(owner.program(), "deploy", "private", "--image", image, "--port=8080", login, Shell.LONG_TIMEOUT);
+    }
+
+    /** Withholds the project's Secrets from the nodes until a kubelet has given up an attempt to start the application. */
+    private void assertSucceedsWithLateSecrets(String application, Supplier<Shell.Result> deploy) {
+        CompletableFuture<Shell.Result> deployment;
+        try (LateSecrets _ = new LateSecrets(setup.admin(), field("application/shop", "metadata.namespace"))) {
+            deployment = CompletableFuture.supplyAsync(deploy);
+            eventually(() -> assertThat(deployment.isDone() || hasWaitedForASecret(application))
+                    .as("a kubelet has reported the late Secret")
+                    .isTrue());
+        }
+        deployment.join().succeeded();
+    }
+
+    /** Considers only the present pods, because events outlive the pods of other tests. */
+    private boolean hasWaitedForASecret(String application) {
+        String selector = "statemesh.net/application=" + application;
+        return owner.kubectl("get", "pods", "-l", selector, "-o", "json")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(pod -> "--field-selector=involvedObject.uid="
+                        + pod.at("/metadata/uid").asText())
+                .anyMatch(ofPod ->
+                        owner.kubectl("get", "events", ofPod).succeeded().contains("failed to sync secret cache"));
     }
 
     private void connect(String name, String url, String trigger) {

@@ -44,6 +44,7 @@ import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.project.PodDefaults;
 import net.statemesh.zone.plan.project.ProjectObjects;
+import net.statemesh.zone.plan.project.PullSecretsVolume;
 import net.statemesh.zone.plan.project.UserNamespaces;
 import net.statemesh.zone.plan.workload.Metadata;
 import org.slf4j.Logger;
@@ -284,8 +285,12 @@ public final class ZoneCache implements AutoCloseable {
         return isOwnEngine() || isDedicatedCluster();
     }
 
-    /** Returns a new pod with its project's isolation and, on a dedicated cluster, the zone's defaults. */
-    public Pod withPodDefaults(Pod pod) {
+    /**
+     * Returns a new pod with its project's isolation, with the volume that makes an upstream kubelet wait for pull Secrets and, on a
+     * dedicated cluster, with the zone's defaults.
+     */
+    public Pod withPodDefaults(Pod planned) {
+        Pod pod = isOwnEngine() ? planned : PullSecretsVolume.applyTo(planned);
         return isolation.applyTo(
                 isDedicatedCluster()
                         ? PodDefaults.applyTo(

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.ImagePulls;
+import net.statemesh.api.KubeletCache;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public final class Diagnosis {
         if (reason.equals(Reason.VOLUME_NOT_MOUNTED)) {
             return Optional.of(new Trouble(reason, words(waiting.getMessage(), reason), false));
         }
-        if (START_FAILURES.contains(reason)) {
+        if (START_FAILURES.contains(reason) && !KubeletCache.isCauseOf(waiting.getMessage())) {
             String message = words(waiting.getMessage(), reason);
             boolean secret = message.toLowerCase(Locale.ROOT).contains("secret");
             return Optional.of(new Trouble(

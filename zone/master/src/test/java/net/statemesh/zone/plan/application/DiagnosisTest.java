@@ -41,4 +41,29 @@ class DiagnosisTest {
 
         assertThat(Diagnosis.of(pod).map(Trouble::reason).orElse("")).isEqualTo(reason);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "secret \"key\" not found, SecretMissing",
+        "configmap \"settings\" not found, ContainerNotStarted",
+        "'failed to sync secret cache: timed out waiting for the condition', ''",
+        "'failed to sync configmap cache: timed out waiting for the condition', ''",
+    })
+    void objectThatTheKubeletHasNotReceivedYetIsNotMissing(String message, String reason) {
+        Pod pod = new PodBuilder()
+                .withNewSpec()
+                .withNodeName("node-1")
+                .endSpec()
+                .withNewStatus()
+                .withContainerStatuses(new ContainerStatusBuilder()
+                        .withName("web")
+                        .withNewState()
+                        .withNewWaiting(message, "CreateContainerConfigError")
+                        .endState()
+                        .build())
+                .endStatus()
+                .build();
+
+        assertThat(Diagnosis.of(pod).map(Trouble::reason).orElse("")).isEqualTo(reason);
+    }
 }
