@@ -90,23 +90,24 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <jackson.version>2.22.0</jackson.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <!-- Public classes expose the types of Jackson 2, so the project stays on Jackson 2 and on fabric8 7, the last series that uses it. -->
+    <jackson.version>2.23.1</jackson.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc-generator.version>1.83.1</grpc-generator.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <!-- This must be the version that the Netty release declares. -->
+    <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jagged.version>1.0.0</jagged.version>
-    <ratis.version>3.3.0</ratis.version>
-    <awssdk.version>2.56.0</awssdk.version>
+    <ratis.version>3.3.1</ratis.version>
+    <awssdk.version>2.60.2</awssdk.version>
     <junit.version>6.1.3</junit.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- JUnit tags to leave out; `./build` sets it per tier. acceptance needs the packaged product and root -->
@@ -408,7 +409,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>net.statemesh</groupId>
@@ -508,7 +509,7 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <version>3.3.0</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
@@ -578,7 +579,7 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.7.2-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
       <!-- its generated classes need a protobuf-java at least as new as the one it was built with -->
       <dependency>
@@ -595,7 +596,7 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>1.8</version>
+        <version>1.9</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -617,12 +618,12 @@
       <dependency>
         <groupId>tech.pegasys</groupId>
         <artifactId>jblst</artifactId>
-        <version>0.3.17</version>
+        <version>0.3.18</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
-        <version>11.8.1</version>
+        <version>11.14.0</version>
         <classifier>linux64</classifier>
       </dependency>
       <dependency>
@@ -634,23 +635,23 @@
       <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
-        <version>1.10</version>
+        <version>1.13</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
-        <version>3.54.1.0</version>
+        <version>3.55.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
-        <version>3.0.1</version>
+        <version>3.2</version>
       </dependency>
       <!-- YAML 1.1, as kubectl reads it -->
       <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.5</version>
+        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -660,7 +661,7 @@
       <dependency>
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
-        <version>0.24.0</version>
+        <version>0.33.0</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -700,7 +701,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>com.marcnuri.helm-java</groupId>
@@ -710,12 +711,12 @@
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>1.5.9</version>
+        <version>3.0.9</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -748,36 +749,59 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.8</version>
+          <version>5.1.14</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -809,7 +833,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>

@@ -3,7 +3,7 @@
 # Compares the product's public Java API and its chain with those of a release. The caller has run `set_up` and sourced maven.sh.
 # The release whose public API and zone folders must keep working.
 last_release=5662684c
-japicmp=com.github.siom79.japicmp:japicmp:0.23.1:jar:jar-with-dependencies
+japicmp=com.github.siom79.japicmp:japicmp:0.26.2:jar:jar-with-dependencies
 # Records in package-private interfaces are marked public, but no program outside their package can name them.
 # shellcheck disable=SC2016
 inaccessible='net.statemesh.cli.apps.RolloutVerdict$*;net.statemesh.cli.apps.Sources$*'

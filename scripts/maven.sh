@@ -9,14 +9,14 @@ quiet=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
 fetched_jar() {
   local folder=$root/.build/tools/${1//:/-}
   compgen -G "$folder/*.jar" \
-    || { run_mvn -q -N org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy -Dartifact="$1" -DoutputDirectory="$folder" >&2 && compgen -G "$folder/*.jar"; }
+    || { run_mvn -q -N org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -Dartifact="$1" -DoutputDirectory="$folder" >&2 && compgen -G "$folder/*.jar"; }
 }
 
 # Prints the class path of the linters. On Maven's own class path they load and warm up once instead of twice for each module, which saves
 # two of five minutes of CPU time.
 linter_path() {
   local list=$root/.build/linter.classpath
-  [ "$list" -nt "$root/pom.xml" ] || "$maven_home/bin/mvn" -q -f "$root/.mvn/linter" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+  [ "$list" -nt "$root/pom.xml" ] || "$maven_home/bin/mvn" -q -f "$root/.mvn/linter" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
     -DincludeScope=runtime -Dmdep.outputFile="$list" -Dmdep.regenerateFile=true >&2 || return
   cat "$list"
 }
@@ -42,6 +42,8 @@ maven_progress() {
   sed -unE '
     # Modules that contain only tests cause these warnings.
     /^\[WARNING\] (JAR will be empty|I\/O error reading dependency state)/ d
+    # The dependency plugin reports each jar that it copies again.
+    /^\[WARNING\] Overwriting / d
     /^\[(WARNING|ERROR)\]/,/^\[INFO\]/ { /^\[INFO\]/! p }
     s/^\[INFO\] Building ([a-z-]+) [^ ]+ +\[([0-9]+)\/([0-9]+)\]$/build: [\2\/\3] \1/p
     /^\[INFO\] --- surefire:[^ ]+:test / h
@@ -49,7 +51,10 @@ maven_progress() {
 }
 
 # usage: build_without_lint MODULE [ARG...]   builds a module and its dependencies below target/packaging, without their tests
-build_without_lint() { run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am "${@:2}" | maven_progress >&2; }
+build_without_lint() {
+  rm -rf "$root/$(module_folder "$1")/target/packaging/lib" # Otherwise the previous version of a library stays on the class path.
+  run_mvn package -Dstatemesh.packaging -T 1C -pl "$1" -am "${@:2}" | maven_progress >&2
+}
 
 # usage: lint [MAVEN_ARG...]   checks the format, and compiles the sources and tests with Error Prone and NullAway
 # Tests and packaging reuse its classes.
@@ -82,7 +87,6 @@ build_libraries() {
   libraries=$root/product/launcher/target/lib
   if [ $# -gt 0 ] || [ ! -d "$libraries" ] || has_changed_since "$root/.build/lint/passed"; then
     libraries=$root/product/launcher/target/packaging/lib
-    rm -rf "$libraries"
     build_without_lint launcher "$@"
   fi
 }

@@ -11,8 +11,8 @@ is_stale() {
 
 # usage: has_changed_since FILE   succeeds if the file is missing, or older than a source of the product
 has_changed_since() {
-  [ ! -e "$1" ] || [ -n "$(find "$root/pom.xml" "$root/examples" "$root"/{foundation,region,zone,node,chain,storage,money,clients,product}/*/{pom.xml,src/main} \
-    -newer "$1" -print -quit 2>/dev/null)" ]
+  [ ! -e "$1" ] || [ -n "$(find "$root/pom.xml" "$root/examples" "$root/clients/console/package-lock.json" \
+    "$root"/{foundation,region,zone,node,chain,storage,money,clients,product}/*/{pom.xml,src/main} -newer "$1" -print -quit 2>/dev/null)" ]
 }
 
 # Trains the AOT caches at the lowest priority, once for each packaged product. Until they exist, processes only start more slowly.

@@ -72,7 +72,7 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
-      <version>11.37.2</version>
+      <version>11.39.1</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
@@ -81,25 +81,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <!-- src/main/web/bundle unpacks these three. They are not shipped. -->
-    <dependency>
-      <groupId>org.mvnpm.at.esbuild</groupId>
-      <artifactId>linux-x64</artifactId>
-      <version>0.25.10</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>preact</artifactId>
-      <version>10.26.4</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>xterm</artifactId>
-      <version>4.9.0</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>net.statemesh</groupId>
@@ -162,9 +143,6 @@
               <arguments>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>
-              <environmentVariables>
-                <MAVEN_REPOSITORY>${settings.localRepository}</MAVEN_REPOSITORY>
-              </environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -48,7 +48,7 @@
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-      <version>1.5.7-9</version>
+      <version>1.6.0-3</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.cryptools</groupId>

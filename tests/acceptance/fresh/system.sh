@@ -14,13 +14,24 @@ create_base() {
     source=(--keyring="$work/keys/usr/share/keyrings" "${source[@]}" "deb $archive $suite main universe" "deb $archive $suite-updates main universe")
   fi
   rm -rf "$1.new"
-  mmdebstrap --quiet --variant=minbase --mode=root --format=directory --include=apt,git,sudo "${source[@]}" >&2
+  mmdebstrap --quiet --variant=minbase --mode=root --format=directory --include=apt,git,sudo,libatomic1 "${source[@]}" >&2
   mv "$1.new" "$1"
 }
 
+# Copies this machine's Node.js to where nvm would install it. That folder is not on the PATH, so the build must find it.
+copy_node() {
+  local folder
+  folder=$disk/home/$user/.nvm/versions/node/$(node --version)
+  install -D "$(node --print process.execPath)" "$folder/bin/node"
+  mkdir -p "$folder/lib/node_modules"
+  cp -rL "$(dirname "$(realpath "$(command -v npm)")")/.." "$folder/lib/node_modules/npm"
+  ln -s ../lib/node_modules/npm/bin/npm-cli.js "$folder/bin/npm"
+}
+
 create_system() {
-  [ -d "$cache/$suite" ] || create_base "$cache/$suite"
-  cp -a --reflink=auto "$cache/$suite" "$disk"
+  local base=$cache/$suite-2 # The number changes with the list of packages.
+  [ -d "$base" ] || create_base "$base"
+  cp -a --reflink=auto "$base" "$disk"
   cp --remove-destination -L /etc/resolv.conf /etc/hosts "$disk/etc/"
   mkdir -p "$disk/usr/local/share/ca-certificates"
   [ ! -d /usr/local/share/ca-certificates ] || cp -rL /usr/local/share/ca-certificates/. "$disk/usr/local/share/ca-certificates/"
@@ -29,6 +40,7 @@ create_system() {
   printf '%s\n' "$user ALL=(ALL) NOPASSWD: ALL" 'Defaults logfile=/var/log/sudo.log, !fqdn' 'Defaults env_keep += "STATEMESH_JDK_MIRROR STATEMESH_JDK_SHA256"' \
     | install -m 440 /dev/stdin "$disk/etc/sudoers.d/$user"
   git -c advice.detachedHead=false clone --quiet --no-hardlinks "$root" "$disk/home/$user/statemesh"
+  copy_node
   chroot "$disk" chown -R "$user:" "/home/$user"
   [ -z "${NODE_EXTRA_CA_CERTS:-}" ] || echo cafile=/etc/ssl/certs/ca-certificates.crt > "$disk/home/$user/.npmrc"
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ComponentChildren, JSX } from "preact";
+import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes, TextareaHTMLAttributes } from "preact";
 import { useId } from "preact/hooks";
 import type { Fields } from "../core/deploy";
 
@@ -25,13 +25,13 @@ function Labelled({
 
 const LITERAL = { autocomplete: "off", autocapitalize: "off", spellcheck: false } as const;
 
-export const Field = ({ label, hint, ...input }: Labels & JSX.InputHTMLAttributes<HTMLInputElement>) => (
+export const Field = ({ label, hint, ...input }: Labels & InputHTMLAttributes) => (
   <Labelled label={label} hint={hint}>
     {(ids) => <input {...LITERAL} {...ids} {...input} />}
   </Labelled>
 );
 
-export const TextField = ({ label, hint, ...area }: Labels & JSX.TextareaHTMLAttributes<HTMLTextAreaElement>) => (
+export const TextField = ({ label, hint, ...area }: Labels & TextareaHTMLAttributes) => (
   <Labelled label={label} hint={hint}>
     {(ids) => <textarea rows={3} {...LITERAL} {...ids} {...area} />}
   </Labelled>
@@ -39,7 +39,7 @@ export const TextField = ({ label, hint, ...area }: Labels & JSX.TextareaHTMLAtt
 
 type Options = { options: [value: string, label: string][] };
 
-export const Select = ({ options, ...select }: Options & JSX.SelectHTMLAttributes<HTMLSelectElement>) => (
+export const Select = ({ options, ...select }: Options & SelectHTMLAttributes) => (
   <select {...select}>
     {options.map(([value, label]) => (
       <option key={value} value={value}>
@@ -49,7 +49,7 @@ export const Select = ({ options, ...select }: Options & JSX.SelectHTMLAttribute
   </select>
 );
 
-export const SelectField = ({ label, hint, ...select }: Labels & Options & JSX.SelectHTMLAttributes<HTMLSelectElement>) => (
+export const SelectField = ({ label, hint, ...select }: Labels & Options & SelectHTMLAttributes) => (
   <Labelled label={label} hint={hint}>
     {(ids) => <Select {...ids} {...select} />}
   </Labelled>
@@ -74,7 +74,7 @@ export const NameField = ({ minLength = 1, maxLength }: { minLength?: number; ma
 );
 
 /** A size needs its unit, because Kubernetes reads a plain number as bytes. */
-export const SizeField = (props: Labels & JSX.InputHTMLAttributes<HTMLInputElement>) => (
+export const SizeField = (props: Labels & InputHTMLAttributes) => (
   <Field pattern="[0-9]+(\.[0-9]+)?[MGT]i?" title="A size with its unit, such as 512Mi or 10Gi" {...props} />
 );
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-import { test } from "uvu";
-import { equal, is, throws } from "uvu/assert";
+
+import { deepEqual, equal, throws } from "node:assert/strict";
+import { test } from "node:test";
 import { deployRequest, suggestName } from "../../../main/web/core/deploy";
 import { parseSshKeys } from "../../../main/web/core/keys";
 import { decodeFile, parseVariables } from "../../../main/web/core/variables";
 
 test("variables are read as .env files have them", () => {
-  equal(parseVariables("Variables", '\ufeff# note\r\nexport A=1\r\n\r\nB = "two words" # "note"\rC=a=b#c\nD='), {
+  deepEqual(parseVariables("Variables", '\ufeff# note\r\nexport A=1\r\n\r\nB = "two words" # "note"\rC=a=b#c\nD='), {
     A: "1",
     B: "two words",
     C: "a=b#c",
@@ -16,7 +17,7 @@ test("variables are read as .env files have them", () => {
 
 test("quoted values have several lines and escapes, as in --env-file", () => {
   const lines = ['KEY="-----BEGIN\r\n  a=b # c\n\n-----END"', 'N="a\\nb\\\\n\\0101\\$\\d"', 'Q="say \\"hi\\""', "S='a\\n\nit\\'s'"];
-  equal(parseVariables("Secrets", lines.join("\n")), {
+  deepEqual(parseVariables("Secrets", lines.join("\n")), {
     KEY: "-----BEGIN\n  a=b # c\n\n-----END",
     N: "a\nb\\nA$\\d",
     Q: 'say "hi"',
@@ -27,9 +28,9 @@ test("quoted values have several lines and escapes, as in --env-file", () => {
 
 test("a Compose file needs a name, and a repository has build variables", () => {
   throws(() => deployRequest("compose", { compose: "services: {}" }), /needs a name/);
-  is(deployRequest("compose", { compose: "services: {}", name: "blog" })?.name, "blog");
-  is(deployRequest("compose", { compose: "name: blog\nservices: {}" })?.compose, "name: blog\nservices: {}");
-  equal(deployRequest("git", { git: "https://example.com/a", buildEnv: "A=1" })?.buildEnv, { A: "1" });
+  equal(deployRequest("compose", { compose: "services: {}", name: "blog" })?.name, "blog");
+  equal(deployRequest("compose", { compose: "name: blog\nservices: {}" })?.compose, "name: blog\nservices: {}");
+  deepEqual(deployRequest("git", { git: "https://example.com/a", buildEnv: "A=1" })?.buildEnv, { A: "1" });
 });
 
 test("a wrong variable is refused by its line, without its value", () => {
@@ -41,12 +42,12 @@ test("a wrong variable is refused by its line, without its value", () => {
 });
 
 test("files are read as editors save them", () => {
-  for (const encoding of ["utf8", "utf16le"] as const) is(decodeFile("a", Buffer.from("\ufeffgröße", encoding)), "größe");
+  for (const encoding of ["utf8", "utf16le"] as const) equal(decodeFile("a", Buffer.from("\ufeffgröße", encoding)), "größe");
   throws(() => decodeFile("a.yaml", Buffer.from("größe", "latin1")), /a.yaml is not UTF-8/);
 });
 
 test("only OpenSSH public keys leave the browser", () => {
-  equal(parseSshKeys("# mine\r\nssh-ed25519\tAAAAC3 laptop \r\n"), ["ssh-ed25519 AAAAC3 laptop"]);
+  deepEqual(parseSshKeys("# mine\r\nssh-ed25519\tAAAAC3 laptop \r\n"), ["ssh-ed25519 AAAAC3 laptop"]);
   throws(() => parseSshKeys("-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl"), /has a private key/);
   throws(() => parseSshKeys("---- BEGIN SSH2 PUBLIC KEY ----"), /RFC 4716/);
   throws(() => parseSshKeys("\nhunter2"), /line 2, is not an OpenSSH public key/);
@@ -54,7 +55,7 @@ test("only OpenSSH public keys leave the browser", () => {
 
 test("only the form's own failed attempt may be replaced", () => {
   const onlyNew = (attempted?: string) => deployRequest("image", { image: "shop:2" }, undefined, attempted)?.onlyNew;
-  equal([undefined, "blog", "shop"].map(onlyNew), [true, true, false]);
+  deepEqual([undefined, "blog", "shop"].map(onlyNew), [true, true, false]);
 });
 
 test("a name is suggested from the source", () => {
@@ -65,13 +66,13 @@ test("a name is suggested from the source", () => {
     "git@example.com:team/2shop.git": "shop",
     "https://example.com/team/shop/": "shop",
   };
-  equal(Object.keys(names).map(suggestName), Object.values(names));
+  deepEqual(Object.keys(names).map(suggestName), Object.values(names));
 });
 
 test("a new application never replaces one, and empty fields change nothing", () => {
   const sent = (request?: object) => JSON.parse(JSON.stringify(request));
-  is(deployRequest("image", { name: "shop" }), undefined);
-  equal(sent(deployRequest("image", { image: " web:1 ", replicas: "0", port: "", volumePath: "/data" })), {
+  equal(deployRequest("image", { name: "shop" }), undefined);
+  deepEqual(sent(deployRequest("image", { image: " web:1 ", replicas: "0", port: "", volumePath: "/data" })), {
     name: "web",
     image: "web:1",
     replicas: 0,
@@ -80,7 +81,7 @@ test("a new application never replaces one, and empty fields change nothing", ()
     volumes: [{ name: "data", path: "/data", size: "1Gi" }],
     onlyNew: true,
   });
-  equal(sent(deployRequest("git", { trigger: "Webhook" }, "shop")), {
+  deepEqual(sent(deployRequest("git", { trigger: "Webhook" }, "shop")), {
     name: "shop",
     env: {},
     secretEnv: {},
@@ -90,15 +91,15 @@ test("a new application never replaces one, and empty fields change nothing", ()
 
 test("a repository's branch and folder come from their fields, or else from its URL", () => {
   const git = "https://example.com/a.git";
-  is(deployRequest("git", { git, folder: "web" })?.git, `${git}#:web`);
-  is(deployRequest("git", { git: `${git}#old:web`, branch: " new " })?.git, `${git}#new:web`);
+  equal(deployRequest("git", { git, folder: "web" })?.git, `${git}#:web`);
+  equal(deployRequest("git", { git: `${git}#old:web`, branch: " new " })?.git, `${git}#new:web`);
   throws(() => deployRequest("git", { git, branch: "a:b" }), /Branch is 'a:b'/);
   throws(() => deployRequest("git", { git: "git@example.com:a.git" }), /must have the form https/);
 });
 
 test("registry credentials default to the image's registry", () => {
   for (const [image, server] of Object.entries({ "team/shop:1": "docker.io", "registry.example:5000/shop": "registry.example:5000" })) {
-    equal(deployRequest("image", { image, registryUser: "ada", registryPassword: "p" })?.registry, {
+    deepEqual(deployRequest("image", { image, registryUser: "ada", registryPassword: "p" })?.registry, {
       server,
       username: "ada",
       password: "p",

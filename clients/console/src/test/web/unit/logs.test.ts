@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import { test } from "uvu";
-import { equal, is, ok } from "uvu/assert";
+
+import { deepEqual, equal, ok } from "node:assert/strict";
+import { test } from "node:test";
 import { LineSplitter } from "../../../main/web/core/lines";
 import { filterLogs, LogCursor, type LogLine, mergeLogs, parseLogLine, visibleRows } from "../../../main/web/core/logs";
 import { seeded } from "./seeded";
@@ -12,17 +13,17 @@ test("lines do not depend on where the chunks end", () => {
   for (let size = 1; size <= text.length; size++) {
     const splitter = new LineSplitter(6);
     const chunks = text.match(new RegExp(`[^]{1,${size}}`, "g")) ?? [];
-    equal([...chunks.flatMap((chunk) => splitter.push(chunk)), ...splitter.end()], ["one", "", "a line", "last"]);
+    deepEqual([...chunks.flatMap((chunk) => splitter.push(chunk)), ...splitter.end()], ["one", "", "a line", "last"]);
   }
 });
 
 test("timestamps are normalized, and escapes are removed", () => {
-  equal(parseLogLine("2026-01-01T00:30:00.5+01:00 \x1b[31m<b>red</b>\x1b[0m\t\u202eend\r", "a"), {
+  deepEqual(parseLogLine("2026-01-01T00:30:00.5+01:00 \x1b[31m<b>red</b>\x1b[0m\t\u202eend\r", "a"), {
     time: "2025-12-31T23:30:00.500000000Z",
     source: "a",
     text: "<b>red</b>\tend",
   });
-  is(parseLogLine("no timestamp", "a"), undefined);
+  equal(parseLogLine("no timestamp", "a"), undefined);
 });
 
 test("a log that is interrupted anywhere arrives exactly once", () => {
@@ -40,7 +41,7 @@ test("a log that is interrupted anywhere arrives exactly once", () => {
       const response = log.filter((line) => Date.parse(line.time) >= since).slice(0, limit);
       received.push(...response.filter((line) => cursor.isNew(line)));
     }
-    equal(received, log, `seed ${seed}`);
+    deepEqual(received, log, `seed ${seed}`);
   }
 });
 
@@ -50,13 +51,13 @@ test("merged logs are in time order, and keep the newest lines", () => {
     [at(1, "a"), at(3, "ccc")],
     [at(2, "b"), at(3, "d")],
   ];
-  is(texts(mergeLogs(known, added)), "a,b,ccc,d");
-  is(texts(mergeLogs(known, added, 3)), "b,ccc,d");
-  is(texts(mergeLogs(known, added, 10, 4)), "ccc,d");
+  equal(texts(mergeLogs(known, added)), "a,b,ccc,d");
+  equal(texts(mergeLogs(known, added, 3)), "b,ccc,d");
+  equal(texts(mergeLogs(known, added, 10, 4)), "ccc,d");
 });
 
 test("the filter is plain text in any case", () => {
-  equal(filterLogs([at(1, "GET /a.b (200)"), at(2, "get /axb")], "get /A.b ("), [at(1, "GET /a.b (200)")]);
+  deepEqual(filterLogs([at(1, "GET /a.b (200)"), at(2, "get /axb")], "get /A.b ("), [at(1, "GET /a.b (200)")]);
 });
 
 test("few rows are rendered, and they cover the view", () => {
@@ -64,5 +65,5 @@ test("few rows are rendered, and they cover the view", () => {
     const [first, end] = visibleRows(100_000, 20, top, 600);
     ok(first * 20 <= Math.min(top, 1_999_400) && end * 20 >= Math.min(top + 600, 2_000_000) && end - first <= 70, `${top}`);
   }
-  equal(visibleRows(3, 20, 60, 600), [0, 3]);
+  deepEqual(visibleRows(3, 20, 60, 600), [0, 3]);
 });

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+
+import { doesNotMatch, equal, match } from "node:assert/strict";
+import { test } from "node:test";
 import { createDocument } from "domino";
 import { type ComponentChild, h, render } from "preact";
 import { act } from "preact/test-utils";
-import { test } from "uvu";
-import { is, match, not } from "uvu/assert";
 import type { Application } from "../../../main/web/api/resources";
 import type { Scope } from "../../../main/web/shell/scope";
 
@@ -54,7 +55,7 @@ test("the dialog that changes a member's role starts with the current one", asyn
   await withPage(load, { "/api/projects/shop/members": { items: [{ user: "bob", role: "developer" }] } }, async (root) => {
     const edit = Array.from(root.querySelectorAll("button")).find((button) => button.textContent === "Edit");
     await act(() => edit?.click());
-    is(root.querySelector("dialog select")?.getAttribute("value"), "developer");
+    equal(root.querySelector("dialog select")?.getAttribute("value"), "developer");
   });
 });
 
@@ -69,7 +70,7 @@ test("the reputation pages compare the offer with the proof, and say why a node 
   await withPage(
     async () => h((await pages()).Reputations, {}),
     responses,
-    (root) => match(root.textContent ?? "", "n1ProbationFailing8 vCPU, 8 GiB2 vCPU, 8 GiB50%99.99%"),
+    (root) => match(root.textContent ?? "", /n1ProbationFailing8 vCPU, 8 GiB2 vCPU, 8 GiB50%99\.99%/),
   );
   await withPage(
     async () => h((await pages()).Challenges, { name: "n1" }),
@@ -82,16 +83,16 @@ test("a node's workloads show what each pod earns", async () => {
   const load = async () => h((await import("../../../main/web/pages/network/Workloads")).Workloads, { node: "node-1" });
   const pod = { project: "shop", name: "web", phase: "Running", images: ["web:1"], cpuMillis: 500, memoryMib: 64, hourlyMicros: 3600 };
   await withPage(load, { "/api/nodes/node-1": { pods: [pod], hourlyMicros: 3600 } }, (root) => {
-    for (const part of ["shop/web", "64 MiB", "about $0.0036 per hour"]) match(root.textContent ?? "", part);
+    for (const part of ["shop/web", "64 MiB", "about $0.0036 per hour"]) match(root.textContent ?? "", RegExp(RegExp.escape(part)));
   });
 });
 
 test("the overview shows the source, and variables as the container gets them", () =>
   withOverview({}, (text) => {
-    for (const part of ["https://git.example/shop", "0123456", "D=a$$b$(PORT)"]) match(text, part);
+    for (const part of ["https://git.example/shop", "0123456", "D=a$$b$(PORT)"]) match(text, RegExp(RegExp.escape(part)));
   }));
 
 test("the overview offers an exposed port until one is published", async () => {
-  await withOverview({}, (text) => match(text, "Publish port 3000"));
-  await withOverview({ entrypoints: [{ port: 3000 }] }, (text) => not.match(text, "Publish port"));
+  await withOverview({}, (text) => match(text, /Publish port 3000/));
+  await withOverview({ entrypoints: [{ port: 3000 }] }, (text) => doesNotMatch(text, /Publish port/));
 });

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Some releases of Preact fail these tests: 10.28.0 fails both, and 10.27.2 fails the second.
+
+import { equal } from "node:assert/strict";
+import { test } from "node:test";
 import { createDocument } from "domino";
 import { type ComponentChildren, h, render } from "preact";
-import { test } from "uvu";
-import { is } from "uvu/assert";
 import { seeded } from "./seeded";
 
 const document = createDocument();
@@ -27,12 +28,12 @@ test("a keyed list shows all of its rows after its window has moved", () => {
       parent,
       rows.map((row) => h("p", { key: row }, row)),
     );
-    is(parent.textContent, rows.join(""));
+    equal(parent.textContent, rows.join(""));
   }
 });
 
 test("JSON that looks like an element is not rendered as one", () => {
   const parent = document.createElement("div");
   show(parent, JSON.parse('{"constructor": null, "type": "a", "props": {"children": "forged"}, "__b": 0, "__v": 1}'));
-  is(parent.innerHTML, "<div></div>");
+  equal(parent.innerHTML, "<div></div>");
 });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import { test } from "uvu";
-import { equal } from "uvu/assert";
+
+import { deepEqual } from "node:assert/strict";
+import { test } from "node:test";
 import { deploys, guardDeploys, startDeploy } from "../../../main/web/api/deploys";
 import { followLog } from "../../../main/web/api/logs";
 
@@ -36,7 +37,7 @@ test("the log of a restarted container begins with its previous run, and repeats
           failed: (problem) => problem && reject(problem),
         });
       }).finally(() => stop());
-      equal(texts, ["first", "crashed", "started"]);
+      deepEqual(texts, ["first", "crashed", "started"]);
     },
   );
 });
@@ -56,11 +57,11 @@ test("a deploy needs no page, guards its tab while it runs, and is forgotten for
       };
       const signOut = guardDeploys();
       const deploy = startDeploy("p", { name: "blog" });
-      equal(asks(), true);
+      deepEqual(asks(), true);
       await deploy;
-      equal([asks(), ...deploys.value.map(({ names, warnings }) => [names, warnings])], [false, [["db"], ["careful"]]]);
+      deepEqual([asks(), ...deploys.value.map(({ names, warnings }) => [names, warnings])], [false, [["db"], ["careful"]]]);
       signOut();
-      equal([deploys.value, listeners.size], [[], 0]);
+      deepEqual([deploys.value, listeners.size], [[], 0]);
     },
   );
 });

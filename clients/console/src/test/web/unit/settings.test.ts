@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-import { test } from "uvu";
-import { equal, is, throws } from "uvu/assert";
+
+import { deepEqual, equal, throws } from "node:assert/strict";
+import { test } from "node:test";
 import { type Database, requireNoRestoreFrom } from "../../../main/web/api/databases";
 import { commandLine, commandWords } from "../../../main/web/core/commands";
 import { planLines } from "../../../main/web/core/labels";
 import { restoreTime, utcText } from "../../../main/web/core/recovery";
 
 test("only a command with a shell's syntax runs in a shell", () => {
-  equal([commandWords(" "), commandWords(" /app  --port=80\n")], [[], ["/app", "--port=80"]]);
+  deepEqual([commandWords(" "), commandWords(" /app  --port=80\n")], [[], ["/app", "--port=80"]]);
   for (const line of ["a && b", "a\nb", "a $PORT", "A=1 b", "exec a", "a 'b c'"]) {
-    equal(commandWords(line), ["sh", "-c", line]);
-    is(commandLine(commandWords(line)), line);
+    deepEqual(commandWords(line), ["sh", "-c", line]);
+    equal(commandLine(commandWords(line)), line);
   }
-  is(commandLine(["echo", "it's $$", ""]), "echo 'it'\\''s $' ''");
+  equal(commandLine(["echo", "it's $$", ""]), "echo 'it'\\''s $' ''");
 });
 
 test("a restore accepts only times in UTC that are not before the backups or in a gap", () => {
@@ -21,7 +22,7 @@ test("a restore accepts only times in UTC that are not before the backups or in 
     { from: "2027-01-01T12:00:00Z", to: "2027-01-01T13:00:00Z" },
   ];
   const typed = ["", utcText("2027-01-01T10:00:00.5Z", Math.ceil), "2027-01-01 13:01", "2027-01-01 12:00:00.123456+00"];
-  equal(
+  deepEqual(
     typed.map((time) => restoreTime(time, windows)),
     [undefined, "2027-01-01T10:00:01Z", "2027-01-01T13:01:00Z", "2027-01-01T12:00:00.123456Z"],
   );
@@ -39,7 +40,7 @@ test("a review has no API paths", () => {
     "autoscaling.maxReplicas = 3": "Maximum replicas: 3",
     "laterField[0].someName = 1": "Later field 1, some name: 1",
   };
-  equal(
+  deepEqual(
     planLines(
       Object.keys(lines).map((line) => `+ ${line}`),
       "a",
@@ -56,5 +57,5 @@ test("an archive cannot be erased until a restore from it has finished", () => {
     ]);
   throws(() => erase("shop", false), /copy is being restored/);
   throws(() => erase("db-shop-1", false), /copy is being restored/);
-  equal([erase("shop", true), erase("other", false)], [undefined, undefined]);
+  deepEqual([erase("shop", true), erase("other", false)], [undefined, undefined]);
 });

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+
+import { deepEqual, equal, ok, throws } from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
-import { test } from "uvu";
-import { equal, is, ok, throws } from "uvu/assert";
+import { test } from "node:test";
 import { auditSentence } from "../../../main/web/core/audit";
 import { monthOf } from "../../../main/web/core/bill";
 import { apportion, centsUp, sum } from "../../../main/web/core/money";
@@ -26,17 +27,17 @@ test("a presigned URL has the signature of the example in the S3 documentation",
     secret: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY",
   };
   const url = await presign(hashes, access, new Date("2013-05-24"), "GET", "test.txt", { "X-Amz-Expires": "86400" });
-  is(url.slice(-64), "aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
+  equal(url.slice(-64), "aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
 });
 
 test("a key never addresses another object", () => {
-  is(objectPath("a b//%2e\\?#(ü)"), "a%20b//%252e%5C%3F%23%28%C3%BC%29");
+  equal(objectPath("a b//%2e\\?#(ü)"), "a%20b//%252e%5C%3F%23%28%C3%BC%29");
   for (const key of ["..", "a/../b", "./a", "a/."]) throws(() => objectPath(key));
 });
 
 test("a listing has its folders first", () => {
   const object = "<Contents><Key>a%2Bb+%3C</Key><LastModified>t</LastModified><Size>0</Size></Contents>";
-  equal(
+  deepEqual(
     parseListing(
       `<Prefix></Prefix><NextContinuationToken>x&amp;</NextContinuationToken>${object}<CommonPrefixes><Prefix>z/</Prefix></CommonPrefixes>`,
     ),
@@ -48,19 +49,19 @@ test("a listing has its folders first", () => {
 });
 
 test("charges in cents add up to their total, and each is less than a cent off", () => {
-  equal(apportion([4000n, 7000n, 10_000n]), [0n, 10_000n, 10_000n]);
+  deepEqual(apportion([4000n, 7000n, 10_000n]), [0n, 10_000n, 10_000n]);
   const below = seeded(1);
   for (let round = 0; round < 2000; round++) {
     const exact = Array.from({ length: below(9) }, () => BigInt(below(90) - 30) * 1000n);
     const shown = apportion(exact);
-    is(sum(shown), (sum(exact) / 10_000n) * 10_000n);
+    equal(sum(shown), (sum(exact) / 10_000n) * 10_000n);
     ok(shown.every((micros, index) => micros % 10_000n === 0n && Math.abs(Number(micros) - Number(exact[index])) < 10_000));
   }
-  equal([0n, 1n, 10_000n].map(centsUp), ["$0.00", "$0.01", "$0.01"]);
+  deepEqual([0n, 1n, 10_000n].map(centsUp), ["$0.00", "$0.01", "$0.01"]);
 });
 
 test("a statement is named by its month", () => {
-  equal([monthOf("2026-12")?.to, monthOf("2026-13")], ["2027-01-01T00:00:00.000Z", undefined]);
+  deepEqual([monthOf("2026-12")?.to, monthOf("2026-13")], ["2027-01-01T00:00:00.000Z", undefined]);
 });
 
 test("the audit trail names databases, repositories, tokens and billing", () => {
@@ -73,7 +74,7 @@ test("the audit trail names databases, repositories, tokens and billing", () => 
     "update billing/webhook": "Set the billing webhook",
   })) {
     const [verb = "", resource = "", name = ""] = request.split(" ");
-    is(auditSentence({ verb, resource, name }), sentence);
+    equal(auditSentence({ verb, resource, name }), sentence);
   }
 });
 
@@ -82,5 +83,5 @@ test("low funds notify once a day", () => {
     fundsNotifications({ state, availableMicros: 9n, heldMicros: 0n, creditMicros: 0n, requiredMicros: 2n }, new Date(0)).map(
       ({ id }) => id,
     );
-  equal(["Funded", "FundsLow"].map(ids), [[], ["1970-01-01 FundsLow"]]);
+  deepEqual(["Funded", "FundsLow"].map(ids), [[], ["1970-01-01 FundsLow"]]);
 });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-import { test } from "uvu";
-import { equal } from "uvu/assert";
+
+import { deepEqual } from "node:assert/strict";
+import { test } from "node:test";
 import { changesBetween, unescaped } from "../../../main/web/core/changes";
 import { axisTop, type Point, shapes } from "../../../main/web/core/chart";
 
@@ -8,18 +9,18 @@ test("a release lists what has changed, by name and not by position", () => {
   const spec = (image: string, ...names: string[]) => ({
     containers: [{ name: "web", image, env: names.map((name) => ({ name, value: "1" })) }],
   });
-  equal(changesBetween(spec("a", "OLD", "KEPT"), spec("b", "KEPT"), "web"), ['Image: "b"', "Variable OLD: removed"]);
-  equal(changesBetween(spec("a"), spec("b"), "shop"), ['Image of container web: "b"']);
+  deepEqual(changesBetween(spec("a", "OLD", "KEPT"), spec("b", "KEPT"), "web"), ['Image: "b"', "Variable OLD: removed"]);
+  deepEqual(changesBetween(spec("a"), spec("b"), "shop"), ['Image of container web: "b"']);
 });
 
 test("a release shows dollar signs as they were typed", () => {
   const spec = { containers: [{ name: "web", env: [{ name: "A", value: "a$$$$b" }] }], files: [{ content: "$$" }] };
-  equal(changesBetween({}, spec, "web"), ['Variable A: "a$$b"', 'File 1, content: "$$"']);
-  equal(unescaped("a$$$$b$$(PORT)"), "a$$b$(PORT)");
+  deepEqual(changesBetween({}, spec, "web"), ['Variable A: "a$$b"', 'File 1, content: "$$"']);
+  deepEqual(unescaped("a$$$$b$$(PORT)"), "a$$b$(PORT)");
 });
 
 test("the axis ends at a round number that fits", () => {
-  equal(
+  deepEqual(
     [0, 0.03, 1, 5.1, 180].map((value) => axisTop([[0, value]])),
     [1, 0.05, 1, 10, 200],
   );
@@ -31,7 +32,7 @@ test("missing samples are a gap, and not a line", () => {
     [10, 2],
     [100, 1],
   ];
-  equal(
+  deepEqual(
     shapes(points, { from: 0, to: 100, maxGap: 15 }, 2).map(({ line }) => line),
     ["M0,100L10,0h0", "M100,50h0"],
   );

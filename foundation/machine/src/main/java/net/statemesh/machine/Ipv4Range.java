@@ -74,7 +74,7 @@ public record Ipv4Range(int first, int prefix) {
         }
         List<Ipv4Range> left = new ArrayList<>(new Ipv4Range(first, prefix + 1).without(others));
         left.addAll(new Ipv4Range(first | 1 << (BITS - prefix - 1), prefix + 1).without(others));
-        return left;
+        return List.copyOf(left);
     }
 
     /** Returns the netmask. */

@@ -4,6 +4,7 @@ package net.statemesh.files;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,6 +45,6 @@ interface Tree {
         for (String name : names.get().stream().sorted().toList()) {
             lines.addAll(describe(path.isEmpty() ? name : path + "/" + name));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 }

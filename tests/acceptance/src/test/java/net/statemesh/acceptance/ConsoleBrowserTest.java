@@ -99,10 +99,11 @@ class ConsoleBrowserTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     private static String browse(String scenario, Shell shell) {
-        Path script = Path.of(Shell.statemesh()).resolveSibling("clients/console/src/test/web/browse");
+        Path sources = Path.of(Shell.statemesh()).resolveSibling("clients/console/src");
         // npm needs the user's own settings, so the tools are installed before HOME changes.
-        new Shell().run(script.resolveSibling("install").toString()).succeeded();
-        Shell.Result result = shell.limitedTo(SCENARIO_LIMIT).run(script.toString(), scenario);
+        new Shell().run(sources.resolve("main/web/install").toString()).succeeded();
+        Shell.Result result = shell.limitedTo(SCENARIO_LIMIT)
+                .run(sources.resolve("test/web/browse").toString(), scenario);
         assertThat(result.exitCode()).as(result.all()).isZero();
         return result.out();
     }

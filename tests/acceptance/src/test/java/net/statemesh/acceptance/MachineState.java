@@ -97,7 +97,7 @@ record MachineState(
 
     private static Set<String> names(Path folder, String prefix) throws IOException {
         if (!Files.isDirectory(folder)) {
-            return Set.of();
+            return new TreeSet<>();
         }
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.map(entry -> entry.getFileName().toString())

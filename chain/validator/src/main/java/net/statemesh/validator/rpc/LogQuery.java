@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +81,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
             throw new IllegalArgumentException(
                     "exceed max addresses or topics: " + all.size() + " of " + MAX_ALTERNATIVES);
         }
-        return all;
+        return Collections.unmodifiableSet(all);
     }
 
     boolean matches(Log log) {
@@ -183,7 +184,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         for (Address address : addresses) {
             candidates.addAll(BlockStore.blocksWithLogsOf(chain.reading(), address, first, last));
         }
-        return candidates;
+        return List.copyOf(candidates);
     }
 
     void visit(

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class ExecutionApisTest {
     /** This chain takes no blobs. */
     private static final String BLOBS = "send-blob-tx.io";
 
-    private final Map<String, JsonSchema> schemas = new HashMap<>();
+    private final Map<String, Schema> schemas = new HashMap<>();
 
     @TestFactory
     Stream<DynamicTest> answersAreThoseOfEthereum() throws Exception {
@@ -52,12 +53,12 @@ class ExecutionApisTest {
     }
 
     private void readSchemas() throws Exception {
-        JsonSchemaFactory factory = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+        SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
         for (JsonNode method :
                 JSON.readTree(FOLDER.resolve("openrpc.json").toFile()).get("methods")) {
             schemas.put(
                     method.get("name").asText(),
-                    factory.getSchema(method.get("result").get("schema")));
+                    registry.getSchema(method.get("result").get("schema").toString()));
         }
     }
 
@@ -92,9 +93,10 @@ class ExecutionApisTest {
         if (!isFormOnly) {
             assertContains("", found.get("result"), expected.get("result"));
         }
-        JsonSchema schema = schemas.get(method);
+        Schema schema = schemas.get(method);
         if (schema != null) {
-            assertThat(schema.validate(found.get("result"))).isEmpty();
+            assertThat(schema.validate(found.get("result").toString(), InputFormat.JSON))
+                    .isEmpty();
         }
     }
 

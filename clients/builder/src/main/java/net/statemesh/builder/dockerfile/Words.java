@@ -2,6 +2,7 @@
 package net.statemesh.builder.dockerfile;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public record Words(Instruction instruction, Map<String, String> variables, char
             }
             pairs.put(expand(word.substring(0, equals)), expand(word.substring(equals + 1)));
         }
-        return pairs;
+        return Collections.unmodifiableMap(pairs);
     }
 
     public String expand(String word) {

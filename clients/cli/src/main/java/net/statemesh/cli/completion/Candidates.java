@@ -2,6 +2,7 @@
 package net.statemesh.cli.completion;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,7 +66,7 @@ public final class Candidates {
                     options.add(option.longestName());
                 }
             }
-            return options;
+            return Collections.unmodifiableList(options);
         }
         if (!at.getSubcommands().isEmpty()) {
             return List.copyOf(at.getSubcommands().keySet());
@@ -78,7 +79,7 @@ public final class Candidates {
         if (fixed != null) {
             List<String> words = new ArrayList<>();
             fixed.forEach(words::add);
-            return words;
+            return Collections.unmodifiableList(words);
         }
         return switch (positionals.getFirst().paramLabel()) {
             case "NODE" -> names(ZoneNodes::names);

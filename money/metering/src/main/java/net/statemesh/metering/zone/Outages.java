@@ -2,6 +2,7 @@
 package net.statemesh.metering.zone;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class Outages {
                 node.pods.clear();
             }
         }
-        return interrupted;
+        return Collections.unmodifiableList(interrupted);
     }
 
     private void follow(long now, String name, MeteredNode node) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -35,7 +36,7 @@ public final class Requests {
         }
         Map<String, BigDecimal> own = new HashMap<>(amounts(resources.getLimits()));
         own.putAll(amounts(resources.getRequests()));
-        return own;
+        return Collections.unmodifiableMap(own);
     }
 
     private static Map<String, BigDecimal> amounts(@Nullable Map<String, Quantity> quantities) {

@@ -4,6 +4,7 @@ package net.statemesh.node.image;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class ImageCollection {
             removed.add(image);
             excess -= image.sizeBytes();
         }
-        return removed;
+        return Collections.unmodifiableList(removed);
     }
 
     private static Instant lastUsed(Inventory inventory, ImageView image, Instant now) {

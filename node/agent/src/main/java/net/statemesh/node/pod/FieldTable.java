@@ -29,7 +29,7 @@ final class FieldTable {
             PodSpec: !hostNetwork !hostPID !hostIPC hostUsers=true !runtimeClassName !resourceClaims !resources
             PodSpec: nodeName nodeSelector affinity* tolerations* topologySpreadConstraints* schedulerName schedulingGates*
             PodSpec: priority priorityClassName preemptionPolicy serviceAccount serviceAccountName automountServiceAccountToken
-            PodSpec: enableServiceLinks
+            PodSpec: enableServiceLinks !evictionResponders !schedulingGroup
             PodReadinessGate: conditionType
             HostAlias: ip hostnames
             PodDNSConfig: nameservers searches options:PodDNSConfigOption
@@ -65,34 +65,35 @@ final class FieldTable {
             Probe: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction grpc:GRPCAction initialDelaySeconds periodSeconds
             Probe: timeoutSeconds successThreshold failureThreshold terminationGracePeriodSeconds
             ExecAction: command
-            HTTPGetAction: scheme host port path httpHeaders:HTTPHeader
+            HTTPGetAction: scheme host port path httpHeaders:HTTPHeader !protocol
             HTTPHeader: name value
             TCPSocketAction: host port
             SleepAction: seconds
-            GRPCAction: port service
+            GRPCAction: port service mode=Plaintext
             SecurityContext: runAsUser runAsGroup runAsNonRoot readOnlyRootFilesystem allowPrivilegeEscalation privileged
             SecurityContext: capabilities:Capabilities seccompProfile:SeccompProfile appArmorProfile:AppArmorProfile procMount=Default
             SecurityContext: seLinuxOptions:SELinuxOptions !windowsOptions
             Capabilities: add drop
             VolumeMount: name mountPath readOnly subPath subPathExpr mountPropagation=None|HostToContainer recursiveReadOnly=Disabled|IfPossible
+            VolumeMount: !bindMountOptions
             Volume: name emptyDir:EmptyDirVolumeSource configMap:ConfigMapVolumeSource secret:SecretVolumeSource
             Volume: projected:ProjectedVolumeSource downwardAPI:DownwardAPIVolumeSource hostPath:HostPathVolumeSource !image !ephemeral
             Volume: persistentVolumeClaim:PersistentVolumeClaimVolumeSource
             Volume: !csi !nfs !iscsi !fc !cephfs !rbd !glusterfs !gitRepo !flexVolume !flocker !quobyte
             Volume: !storageos !scaleIO !portworxVolume !photonPersistentDisk !vsphereVolume !cinder !azureDisk !azureFile
             Volume: !awsElasticBlockStore !gcePersistentDisk
-            EmptyDirVolumeSource: medium=Memory sizeLimit
+            EmptyDirVolumeSource: medium=Memory sizeLimit !mode
             HostPathVolumeSource: path type
             PersistentVolumeClaimVolumeSource: claimName readOnly
-            ConfigMapVolumeSource: name items:KeyToPath defaultMode optional
-            SecretVolumeSource: secretName items:KeyToPath defaultMode optional
-            KeyToPath: key path mode
-            DownwardAPIVolumeSource: items:DownwardAPIVolumeFile defaultMode
-            DownwardAPIVolumeFile: path mode fieldRef:ObjectFieldSelector resourceFieldRef:ResourceFieldSelector
-            ProjectedVolumeSource: sources:VolumeProjection defaultMode
+            ConfigMapVolumeSource: name items:KeyToPath defaultMode !defaultUser optional
+            SecretVolumeSource: secretName items:KeyToPath defaultMode !defaultUser optional
+            KeyToPath: key path mode !user
+            DownwardAPIVolumeSource: items:DownwardAPIVolumeFile defaultMode !defaultUser
+            DownwardAPIVolumeFile: path mode !user fieldRef:ObjectFieldSelector resourceFieldRef:ResourceFieldSelector
+            ProjectedVolumeSource: sources:VolumeProjection defaultMode !defaultUser
             VolumeProjection: configMap:ConfigMapProjection secret:SecretProjection downwardAPI:DownwardAPIProjection
             VolumeProjection: serviceAccountToken:ServiceAccountTokenProjection !clusterTrustBundle !podCertificate
-            ServiceAccountTokenProjection: audience expirationSeconds path
+            ServiceAccountTokenProjection: audience expirationSeconds path !user
             ConfigMapProjection: name items:KeyToPath optional
             SecretProjection: name items:KeyToPath optional
             DownwardAPIProjection: items:DownwardAPIVolumeFile

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AccountTokensTest {
 
     private static final ServiceAccountTokenProjection TEN_MINUTES =
-            new ServiceAccountTokenProjection(null, 600L, "token");
+            new ServiceAccountTokenProjection(null, 600L, "token", null);
 
     private final Pod pod =
             new PodBuilder().withNewMetadata().withUid("a").endMetadata().build();
@@ -54,7 +54,7 @@ class AccountTokensTest {
     @Test
     void eachAudienceHasItsOwnAndNoneOutlivesThePod() {
         at(0);
-        assertThat(tokens.of(pod, new ServiceAccountTokenProjection("vault", 600L, "token")))
+        assertThat(tokens.of(pod, new ServiceAccountTokenProjection("vault", 600L, "token", null)))
                 .contains("[vault] at 0");
 
         tokens.keepOnly(Set.of());

@@ -120,7 +120,7 @@ class VolumesTest {
 
     @Test
     void emptyDirInMemoryMayTakeWhatItsPodMay() {
-        EmptyDirVolumeSource source = new EmptyDirVolumeSource("Memory", null);
+        EmptyDirVolumeSource source = new EmptyDirVolumeSource("Memory", null, null);
         assertThat(MemorySize.of(source, fields(pod()))).isEqualTo(4L << 30);
         Pod limited = new PodBuilder(pod())
                 .editSpec()

@@ -213,7 +213,7 @@ public class PodDatapath
                 found.put(uid, traffic);
             }
         });
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     @Override

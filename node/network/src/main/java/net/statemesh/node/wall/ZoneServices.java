@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class ZoneServices {
                 }
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private static List<EndpointSlice> within(Ipv4Range range, List<EndpointSlice> slices) {

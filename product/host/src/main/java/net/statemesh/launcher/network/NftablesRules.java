@@ -4,6 +4,7 @@ package net.statemesh.launcher.network;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -76,7 +77,7 @@ final class NftablesRules {
         } catch (JsonProcessingException e) {
             return List.of();
         }
-        return chains;
+        return Collections.unmodifiableList(chains);
     }
 
     /** Numbers of the zone's rules in a chain as `nft -a` lists it. */

@@ -14,6 +14,8 @@ import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code ./statemesh} in a checkout that has this repository's modules, and whose build only says that it was called. */
 class CheckoutScriptTest {
@@ -54,6 +56,49 @@ class CheckoutScriptTest {
         Files.delete(checkout.root.resolve("zone/master/src/main/Source"));
 
         assertThat(start()).endsWith("packaged\nstarted\n");
+    }
+
+    @Test
+    void changedLibraryOfTheConsolePackagesTheProductAgain() throws Exception {
+        Files.writeString(checkout.root.resolve("clients/console/package-lock.json"), "{}");
+
+        assertThat(start()).endsWith("packaged\nstarted\n");
+    }
+
+    @Test
+    void olderNodeIsRefusedBeforeTheBuild() throws Exception {
+        Files.delete(checkout.root.resolve(PRODUCT + "complete"));
+        checkout.variables.put("HOME", checkout.root.toString());
+        checkout.program("bin/node", "echo v18.19.0");
+
+        SystemProgram.Result result = checkout.run("./statemesh");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output())
+                .contains("requires Node.js 26 or later", "v18.19.0")
+                .doesNotContain("packaged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ".nvm/versions/node/v%s",
+                ".local/share/fnm/node-versions/v%s/installation",
+                ".local/share/mise/installs/node/%s",
+                ".asdf/installs/nodejs/%s",
+                ".volta/tools/image/node/%s"
+            })
+    void nodeOfTheUserWhoCalledSudoIsFound(String installation) throws Exception {
+        checkout.variables.put("SUDO_UID", "1000");
+        checkout.program("bin/getent", "echo user:x:1000:1000::$PWD/home:/bin/sh");
+        checkout.program("bin/node", "echo v18.19.0");
+        for (String version : List.of("24.1.0", "26.0.0", "9.11.2")) {
+            checkout.program("home/" + installation.formatted(version) + "/bin/node", "echo v" + version);
+        }
+
+        SystemProgram.Result result = checkout.runWith("node.sh", "require_node; env node --version");
+
+        assertThat(result.output()).isEqualTo("v26.0.0\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class PeerStatuses {
                     .forEachEntry((key, status) -> ZoneProject.parse(key)
                             .ifPresent(
                                     peer -> pinned.put(peer, status.path("id").asText())));
-            return pinned;
+            return Collections.unmodifiableMap(pinned);
         } catch (IOException _) {
             return Map.of();
         }

@@ -54,7 +54,7 @@ final class PeerPaths {
                 probes.add(new Probe(kind, link.pathId(), nowMicros, 0));
             }
         }
-        return probes;
+        return List.copyOf(probes);
     }
 
     /** Returns whether the routes may have to change. */

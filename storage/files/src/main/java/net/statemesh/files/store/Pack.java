@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import net.statemesh.files.model.Block;
 import net.statemesh.files.model.ObjectId;
@@ -48,6 +49,6 @@ public final class Pack {
                 && !Arrays.equals(store.get(object.objectName(), sizeBytes + 1).orElse(null), content.array())) {
             throw new IOException("the new object " + object.objectName() + " did not read back as it was written");
         }
-        return placed;
+        return Collections.unmodifiableList(placed);
     }
 }

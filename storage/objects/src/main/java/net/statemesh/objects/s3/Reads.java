@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -170,7 +171,7 @@ final class Reads {
         if (!overrides.isEmpty() && call.caller().key() == null) {
             throw S3Error.INVALID_REQUEST.with("Only a signed request can override response headers.");
         }
-        return overrides;
+        return Collections.unmodifiableMap(overrides);
     }
 
     /** Returns the addressed version, which is not a delete marker. */

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
-import org.sqlite.core.CoreResultSet;
 
 /** One SQLite connection with its prepared statements. Only one thread uses it at a time. */
 final class Sql implements AutoCloseable {
@@ -28,28 +27,8 @@ final class Sql implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** The driver has one result set for each statement, and reuses it. */
-    private static final class Prepared {
-        final PreparedStatement statement;
-        final CoreResultSet rows;
-        final String[] columns;
-
-        Prepared(PreparedStatement statement) throws SQLException {
-            this.statement = statement;
-            rows = (CoreResultSet) statement.getMetaData();
-            columns = rows.colsMeta;
-        }
-
-        /** Unlike {@code executeQuery}, this does not fetch the name of every column through JNI again. */
-        ResultSet query() throws SQLException {
-            statement.execute();
-            rows.colsMeta = columns;
-            return statement.getResultSet();
-        }
-    }
-
     private final Connection connection;
-    private final Map<String, Prepared> statements = new HashMap<>();
+    private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final List<Runnable> afterCommit = new ArrayList<>();
 
     Sql(Path file, int cacheKibibytes) throws SQLException {
@@ -71,12 +50,12 @@ final class Sql implements AutoCloseable {
     }
 
     int update(String statement, @Nullable Object... values) throws SQLException {
-        return bind(statement, values).statement.executeUpdate();
+        return bind(statement, values).executeUpdate();
     }
 
     /** Visits rows until the visitor returns false. */
     void scan(String query, Row<Boolean> visitor, @Nullable Object... values) throws SQLException {
-        try (ResultSet rows = bind(query, values).query()) {
+        try (ResultSet rows = bind(query, values).executeQuery()) {
             boolean wantsMore = true;
             while (wantsMore && rows.next()) {
                 wantsMore = visitor.read(rows);
@@ -91,7 +70,7 @@ final class Sql implements AutoCloseable {
     }
 
     <T> Optional<T> first(String query, Row<T> mapper, @Nullable Object... values) throws SQLException {
-        try (ResultSet rows = bind(query, values).query()) {
+        try (ResultSet rows = bind(query, values).executeQuery()) {
             return rows.next() ? Optional.of(mapper.read(rows)) : Optional.empty();
         }
     }
@@ -113,21 +92,21 @@ final class Sql implements AutoCloseable {
 
     /** The driver closes a statement that failed, so none can be trusted after an error. */
     void forgetStatements() throws SQLException {
-        List<Prepared> all = List.copyOf(statements.values());
+        List<PreparedStatement> all = List.copyOf(statements.values());
         statements.clear();
-        for (Prepared prepared : all) {
-            prepared.statement.close();
+        for (PreparedStatement prepared : all) {
+            prepared.close();
         }
     }
 
-    private Prepared bind(String text, @Nullable Object... values) throws SQLException {
-        Prepared prepared = statements.get(text);
+    private PreparedStatement bind(String text, @Nullable Object... values) throws SQLException {
+        PreparedStatement prepared = statements.get(text);
         if (prepared == null) {
-            prepared = new Prepared(connection.prepareStatement(text));
+            prepared = connection.prepareStatement(text);
             statements.put(text, prepared);
         }
         for (int i = 0; i < values.length; i++) {
-            prepared.statement.setObject(i + 1, values[i]);
+            prepared.setObject(i + 1, values[i]);
         }
         return prepared;
     }

@@ -93,6 +93,7 @@ public final class FuseServer implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed with the other resources.
     private ByteBuffer map(Path requests) throws IOException {
         try (FileChannel channel = FileChannel.open(requests, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             // A page fault while the process is being killed would make the kernel fail the request, so the pages are

@@ -94,6 +94,7 @@ public enum SystemCall {
      * Maps memory that only this thread may access. The descriptor -1 maps anonymous memory, whose pages are allocated
      * on first use.
      */
+    @SuppressWarnings("MustBeClosedChecker") // The owner closes the arena.
     public static MemorySegment map(Parts owner, int descriptor, long offset, long bytes, int protection)
             throws IOException {
         long address = MMAP.call(0, bytes, protection, descriptor < 0 ? PRIVATE_ANONYMOUS : SHARED, descriptor, offset);

@@ -48,6 +48,7 @@ final class Ring {
     private int completed;
 
     /** Creates a ring. The size must be a power of two. */
+    @SuppressWarnings("MustBeClosedChecker") // The owner closes the arena.
     Ring(Parts owner, int size) throws IOException {
         this.size = size;
         parameters = owner.keep(Arena.ofConfined()).allocate(PARAMETERS_BYTES, Long.BYTES);

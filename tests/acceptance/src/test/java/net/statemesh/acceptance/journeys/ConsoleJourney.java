@@ -8,6 +8,7 @@ import net.statemesh.acceptance.Shell;
 
 /** The owner deploys an application in Chromium, and comes back to it later. The steps are in the console's browser tests. */
 final class ConsoleJourney extends Journey {
+    private static final Path INSTALL = ROOT.resolve("clients/console/src/main/web/install");
     private static final Path BROWSE = ROOT.resolve("clients/console/src/test/web/browse");
 
     private String image;
@@ -19,7 +20,7 @@ final class ConsoleJourney extends Journey {
     @Override
     void perform() {
         // npm needs the user's own settings, so the tools are installed before HOME changes.
-        new Shell().run(BROWSE.resolveSibling("install").toString()).succeeded();
+        new Shell().run(INSTALL.toString()).succeeded();
         deployPage("pages", "Deployed in a browser", "--replicas=0");
         image = imageOf("pages");
         browse("first-visit");

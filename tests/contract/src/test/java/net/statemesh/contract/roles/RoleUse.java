@@ -2,6 +2,7 @@
 package net.statemesh.contract.roles;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +74,6 @@ final class RoleUse {
         if (grant.name().isEmpty() && !only.isEmpty() && !only.contains(played)) {
             findings.add("given for every name, used only for '" + only + "': " + grant);
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 }

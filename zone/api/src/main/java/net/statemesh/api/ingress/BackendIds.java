@@ -4,6 +4,7 @@ package net.statemesh.api.ingress;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public final class BackendIds {
                         .ifPresent(application -> ids.add(ofApplication(application, number)));
             });
         }
-        return ids;
+        return Collections.unmodifiableList(ids);
     }
 
     /** The name of the application, if the identifier is one of {@link #ofApplication}. */

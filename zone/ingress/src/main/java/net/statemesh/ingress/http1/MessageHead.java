@@ -34,15 +34,15 @@ public abstract sealed class MessageHead extends Fields permits RequestHead, Res
         upgradeOption = false;
         namesFields = false;
         for (int field = 0; field < count(); field++) {
-            FieldName name = name(field);
-            boolean accepted = true;
-            if (name == FieldName.CONTENT_LENGTH) {
-                accepted = readContentLength(field);
-            } else if (name == FieldName.TRANSFER_ENCODING) {
-                accepted = readTransferEncoding(field);
-            } else if (name == FieldName.CONNECTION) {
-                readConnection(field);
-            }
+            boolean accepted = switch (name(field)) {
+                case CONTENT_LENGTH -> readContentLength(field);
+                case TRANSFER_ENCODING -> readTransferEncoding(field);
+                case CONNECTION -> {
+                    readConnection(field);
+                    yield true;
+                }
+                default -> true;
+            };
             if (!accepted) {
                 return false;
             }

@@ -154,21 +154,19 @@ public final class RequestHead extends MessageHead {
         boolean websocket = false;
         int hosts = 0;
         for (int field = 0; field < count(); field++) {
-            FieldName name = name(field);
-            if (name == FieldName.HOST) {
-                hosts++;
-                // the authority of an absolute URL wins (RFC 9112, 3.2.2)
-                if (!isAbsolute() && !readAuthority(valueStart(field), valueEnd(field))) {
-                    return false;
+            switch (name(field)) {
+                case HOST -> {
+                    hosts++;
+                    // the authority of an absolute URL wins (RFC 9112, 3.2.2)
+                    if (!isAbsolute() && !readAuthority(valueStart(field), valueEnd(field))) {
+                        return false;
+                    }
                 }
-            } else if (name == FieldName.UPGRADE) {
-                websocket |= valueIs(field, WEBSOCKET);
-            } else if (name == FieldName.EXPECT) {
-                expectsContinue |= !http10 && valueIs(field, CONTINUE);
-            } else if (name == FieldName.ACCEPT) {
-                accept = field;
-            } else if (name == FieldName.X_REQUEST_ID) {
-                requestId = field;
+                case UPGRADE -> websocket |= valueIs(field, WEBSOCKET);
+                case EXPECT -> expectsContinue |= !http10 && valueIs(field, CONTINUE);
+                case ACCEPT -> accept = field;
+                case X_REQUEST_ID -> requestId = field;
+                default -> {}
             }
         }
         if (hosts > 1 || (hosts == 0 && !http10)) {

@@ -54,7 +54,10 @@ public final class ApplicationUsage {
     /** Counts bytes as they pass, so that a long stream is charged in the periods in which it flows. */
     public void delivered(String owner, String replica, long bytes) {
         Counters counters = countsBytes ? countersOf(owner) : null;
-        while (counters != null) {
+        if (counters == null) {
+            return;
+        }
+        while (true) {
             AtomicLong counter = counters.bytesByReplica.get(replica);
             if (counter == null) {
                 counters.bytesByReplica.putIfAbsent(replica, new AtomicLong());

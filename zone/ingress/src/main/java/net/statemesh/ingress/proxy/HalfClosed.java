@@ -7,7 +7,7 @@ import io.netty.channel.epoll.Native;
 import java.lang.reflect.Method;
 
 /**
- * Works around Netty 4.2.18, which removes a socket from epoll when it has no event flags, as after the peer's FIN, and
+ * Works around Netty 4.2.22, which removes a socket from epoll when it has no event flags, as after the peer's FIN, and
  * cannot add it back. The first blocked write then closes the connection. Setting EPOLLET, which selects no event,
  * keeps it registered.
  */

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -342,7 +343,7 @@ public final class KubernetesRoutes implements AutoCloseable {
             understood(key, () -> ingresses.routes(key, zone, this::isLost))
                     .ifPresent(routes -> lost.addAll(routes.alive()));
         }
-        return lost;
+        return Collections.unmodifiableSet(lost);
     }
 
     private boolean isLost(Pod pod) {

@@ -3,6 +3,7 @@ package net.statemesh.zone.scheduler;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class ExcessPods {
                 excess.add(Metadata.uid(pod));
             }
         }
-        return excess;
+        return Collections.unmodifiableSet(excess);
     }
 
     private static boolean counts(Pod pod) {

@@ -9,6 +9,6 @@ const path = createRequire(import.meta.url).resolve('solc/soljson.js');
 export default {
   plugins: [ethers, matchers, mocha],
   // a compiler by its path, or Hardhat fetches one
-  solidity: {version: '0.8.35', path, settings: {evmVersion: 'cancun'}},
+  solidity: {version: '0.8.39', path, settings: {evmVersion: 'cancun'}},
   networks: {chain: {type: 'http', url: process.env.CHAIN_URL, accounts: [process.env.CHAIN_KEY]}},
 };

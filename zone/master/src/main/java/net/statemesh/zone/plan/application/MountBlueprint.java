@@ -71,7 +71,7 @@ public final class MountBlueprint {
                         new VolumeBuilder()
                                 .withNewSecret()
                                 .withSecretName(each.secret().name())
-                                .addNewItem(each.secret().key(), mode(each.mode(), "400"), fileName(each.path()))
+                                .addNewItem(each.secret().key(), mode(each.mode(), "400"), fileName(each.path()), null)
                                 .endSecret()));
         spec.files().stream()
                 .filter(each -> !each.live())
@@ -188,7 +188,7 @@ public final class MountBlueprint {
                 .withNewConfigMap()
                 .withName(filesMetadata().getName())
                 .withItems(files.stream()
-                        .map(file -> new KeyToPath(key(file), mode(file.mode(), "644"), fileName(file.path())))
+                        .map(file -> new KeyToPath(key(file), mode(file.mode(), "644"), fileName(file.path()), null))
                         .toList())
                 .endConfigMap();
     }

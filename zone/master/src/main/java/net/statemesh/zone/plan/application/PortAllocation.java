@@ -61,7 +61,7 @@ public record PortAllocation(PortPool pool) {
         free.removeAll(allotted.values());
         free.removeAll(closed);
         wanted.forEach(port -> allotted.computeIfAbsent(port, _ -> free.isEmpty() ? null : free.removeFirst()));
-        return allotted;
+        return Collections.unmodifiableMap(allotted);
     }
 
     /** Returns a violation for each entrypoint without a port, unless the pool is empty. */

@@ -3,6 +3,7 @@ package net.statemesh.zone.plan.database;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,7 +73,7 @@ record DatabaseRemoval(DatabaseObservation seen) {
         deletion(DatabaseSecret.name(seen.name())).ifPresent(steps::add);
         deletion(DatabaseNames.serverSecret(seen.name())).ifPresent(steps::add);
         steps.add(new DatabaseStep.Finish());
-        return steps;
+        return Collections.unmodifiableList(steps);
     }
 
     private Optional<DatabaseStep> deletion(String secret) {

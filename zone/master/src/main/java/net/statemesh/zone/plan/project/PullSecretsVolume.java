@@ -66,7 +66,10 @@ public final class PullSecretsVolume {
                 .withNewSecret()
                 .withName(secret)
                 .withOptional(true)
-                .addNewItem(ABSENT_KEY, null, Integer.toString(index))
+                .addNewItem()
+                .withKey(ABSENT_KEY)
+                .withPath(Integer.toString(index))
+                .endItem()
                 .endSecret()
                 .build();
     }

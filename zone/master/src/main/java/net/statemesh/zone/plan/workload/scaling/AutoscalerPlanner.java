@@ -178,6 +178,6 @@ public final class AutoscalerPlanner {
                 .findFirst()
                 .map(HorizontalPodAutoscalerCondition::getLastTransitionTime)
                 .orElse(scene.timestamp());
-        conditions.put(type, new HorizontalPodAutoscalerCondition(since, message, reason, text, type));
+        conditions.put(type, new HorizontalPodAutoscalerCondition(since, message, null, reason, text, type));
     }
 }
