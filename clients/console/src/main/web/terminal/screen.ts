@@ -6,12 +6,6 @@ const FONT = { fontFamily: "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', m
 /** A shell that redraws its prompt in a few columns erases the lines above it. */
 const MIN_WIDTH_PIXELS = 150;
 
-// xterm.js assigns this one constant to innerHTML for screen readers. The policy refuses all other markup.
-type PolicyFactory = { createPolicy(name: string, rules: { createHTML(html: string): string | null }): unknown };
-(globalThis as { trustedTypes?: PolicyFactory }).trustedTypes?.createPolicy("default", {
-  createHTML: (html) => (html === "&nbsp;" ? html : null),
-});
-
 /** Opens a terminal that fills an element. It captures Tab, so Ctrl+] calls `leave`. */
 export function openScreen(element: HTMLElement, leave: () => void) {
   const terminal = new Terminal({
@@ -21,8 +15,6 @@ export function openScreen(element: HTMLElement, leave: () => void) {
     theme: { background: "#101118", foreground: "#e4e5ee" },
   });
   terminal.open(element);
-  // xterm.js marks its rows for screen readers as list items, without a list around them.
-  element.querySelector(".xterm-accessibility-tree")?.setAttribute("role", "list");
   terminal.attachCustomKeyEventHandler((event) => {
     if (!(event.ctrlKey && event.key === "]")) return true;
     leave();
