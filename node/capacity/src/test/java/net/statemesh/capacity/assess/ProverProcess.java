@@ -62,29 +62,31 @@ final class ProverProcess implements AutoCloseable {
     ProverProcess connect(boolean distant) throws Exception {
         ip("netns add " + name);
         parts.<AutoCloseable>keep(() -> ip("netns delete " + name));
-        ip(
-                distant
-                        ? "tuntap add " + name + " mode tap"
-                        : "link add " + name + " type veth peer name wan netns " + name);
+        String peer = name + "w";
+        ip(distant ? "tuntap add " + name + " mode tap" : "link add " + name + " type veth peer name " + peer);
         parts.<AutoCloseable>keep(() -> ip("link delete " + name));
         if (distant) {
-            ip("-n " + name + " tuntap add wan mode tap");
+            ip("tuntap add " + peer + " mode tap");
+            startSlowLine(peer);
         }
+        ip("link set " + peer + " netns " + name + " name wan");
         ip("address add " + subnet + "1/30 dev " + name);
         ip("link set " + name + " up");
         ip("-n " + name + " address add " + subnet + "2/30 dev wan");
         ip("-n " + name + " link set wan up");
-        if (distant) {
-            String line =
-                    "nice -n -20 dpipe vde_plug tap://%s = wirefilter --delay 40 --loss 1 = nsenter --net=/run/netns/%s vde_plug tap://wan"
-                            .formatted(name, name);
-            Process wire = new ProcessBuilder(line.split(" ")).start();
-            parts.<AutoCloseable>keep(() -> {
-                wire.descendants().forEach(ProcessHandle::destroyForcibly);
-                wire.destroyForcibly().waitFor();
-            });
-        }
         return this;
+    }
+
+    private void startSlowLine(String peer) throws IOException {
+        Path script = Path.of(System.getProperty("statemesh.root"), "tests/acceptance/slow-line");
+        Process line = new ProcessBuilder(script.toString(), name, peer, "40", "1")
+                .redirectErrorStream(true)
+                .start();
+        parts.<AutoCloseable>keep(() -> {
+            line.getOutputStream().close();
+            line.waitFor();
+        });
+        assertThat(line.inputReader().readLine()).isEqualTo("started");
     }
 
     /** Starts a new process, as a new pod would. */
