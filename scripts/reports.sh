@@ -21,14 +21,14 @@ summarise() {
     }'
 }
 
-# Reads the NUL-separated names of reports, and prints a line for each failed test with the start of its message.
+# Reads the NUL-separated names of reports, and prints a line for each failed test with the start and the end of its message.
 list_failures() {
   xargs -0 -r awk '
     function attribute(name,   rest) {
       if (!match($0, " " name "=\"")) return ""
       rest = substr($0, RSTART + RLENGTH); sub(/".*/, "", rest); gsub(/(&#10;|[ \t])+/, " ", rest); sub(/^ /, "", rest)
       gsub(/&quot;/, "\"", rest); gsub(/&lt;/, "<", rest); gsub(/&gt;/, ">", rest); gsub(/&apos;/, "\047", rest); gsub(/&amp;/, "\\&", rest)
-      return substr(rest, 1, 300)
+      return length(rest) <= 700 ? rest : substr(rest, 1, 300) " [...] " substr(rest, length(rest) - 399)
     }
     /<testcase / { test = attribute("classname") "." attribute("name"); sub(/^([a-z0-9_]+\.)*/, "", test) }
     /<(failure|error)[ >]/ { print "failed: " test ": " attribute("message") }'
