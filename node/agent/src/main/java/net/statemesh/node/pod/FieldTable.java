@@ -82,7 +82,7 @@ final class FieldTable {
             Volume: !csi !nfs !iscsi !fc !cephfs !rbd !glusterfs !gitRepo !flexVolume !flocker !quobyte
             Volume: !storageos !scaleIO !portworxVolume !photonPersistentDisk !vsphereVolume !cinder !azureDisk !azureFile
             Volume: !awsElasticBlockStore !gcePersistentDisk
-            EmptyDirVolumeSource: medium=Memory sizeLimit !mode
+            EmptyDirVolumeSource: medium=Memory sizeLimit mode=511
             HostPathVolumeSource: path type
             PersistentVolumeClaimVolumeSource: claimName readOnly
             ConfigMapVolumeSource: name items:KeyToPath defaultMode !defaultUser optional

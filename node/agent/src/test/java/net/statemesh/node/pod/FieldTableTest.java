@@ -134,6 +134,16 @@ class FieldTableTest {
     }
 
     @Test
+    void emptyDirMayHaveOnlyTheDefaultMode() throws Exception {
+        String spec = "{\"volumes\": [{\"name\": \"v\", \"emptyDir\": {\"mode\": %d}}]}";
+
+        assertThat(FieldTable.refusal(JSON.readTree(spec.formatted(511)))).isEmpty();
+        assertThat(FieldTable.refusal(JSON.readTree(spec.formatted(0))))
+                .hasValueSatisfying(refusal ->
+                        assertThat(refusal.message()).isEqualTo("spec.volumes[v].emptyDir.mode is 0; accepted: 511."));
+    }
+
+    @Test
     void refusalNamesTheContainerTheValueAndWhatIsAccepted() throws Exception {
         assertThat(FieldTable.refusal(JSON.readTree("""
                         {"containers": [{"name": "a"}, {"name": "web", "volumeMounts": [
