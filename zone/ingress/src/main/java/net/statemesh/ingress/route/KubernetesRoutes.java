@@ -62,14 +62,12 @@ public final class KubernetesRoutes implements AutoCloseable {
     private final PodsByNode podsByNode;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<ConfigMap> settings;
-    private final SharedIndexInformer<Pod> routers;
+    private final RouterWatch routers;
     private final IngressWatch ingresses;
     private final DomainWatch domains;
     private final RegionWatch region;
     private final SuspensionWatch suspensions;
     private final ConsoleRoutes console;
-    private volatile List<InetAddress> healthyRouters = List.of();
-    private volatile List<InetAddress> peerRouters = List.of();
     private final Set<String> deadNodes = ConcurrentHashMap.newKeySet();
     private final Set<String> changed = new LinkedHashSet<>();
     private @Nullable Daemon worker;
@@ -104,34 +102,17 @@ public final class KubernetesRoutes implements AutoCloseable {
         suspensions = new SuspensionWatch(client, settings.getStore(), routes, () -> noteChange(""));
         region = new RegionWatch(client, this::noteChange);
         ingresses = new IngressWatch(client, applications, pods, domains, this::noteChange);
-        routers = informer(
-                client.pods()
-                        .inNamespace(SystemNames.NAMESPACE)
-                        .withLabel("app.kubernetes.io/name", SystemNames.ROUTER),
-                RoutedParts.ofOtherPods());
-        routers.addEventHandler(new Changes<>(_ -> noteRouters()));
-        routers.addEventHandler(new Changes<>(_ -> notePeers()));
-        settings.addEventHandler(new Changes<>(_ -> notePeers()));
-        nodes.addEventHandler(new Changes<>(_ -> noteRouters()));
-    }
-
-    private synchronized void noteRouters() {
-        healthyRouters = HealthyRouters.of(routers.getStore().list(), nodes.getStore()::getByKey);
+        routers = new RouterWatch(client, nodes, settings);
     }
 
     /** Returns the node addresses of the healthy router pods, or of all if none is healthy. */
     public List<InetAddress> healthyRouters() {
-        return healthyRouters;
-    }
-
-    private synchronized void notePeers() {
-        peerRouters =
-                PeerRouters.of(routers.getStore().list(), settings.getStore().list());
+        return routers.healthy();
     }
 
     /** Returns the internal addresses of all routers, including this one. */
     public List<InetAddress> peerRouters() {
-        return peerRouters;
+        return routers.peers();
     }
 
     public RegionalHosts regionalHosts() {
@@ -164,7 +145,7 @@ public final class KubernetesRoutes implements AutoCloseable {
     /** Starts watching without blocking, even if the API server is unreachable. */
     public void start() {
         List.of(applications, pods, nodes, settings).forEach(informer -> start(informer, this::noteChange));
-        start(routers, _ -> noteRouters());
+        routers.start();
         ingresses.start();
         domains.start();
         suspensions.start();
@@ -392,7 +373,7 @@ public final class KubernetesRoutes implements AutoCloseable {
         suspensions.close();
         region.close();
         console.close();
-        routers.stop();
+        routers.close();
         applications.stop();
         pods.stop();
         nodes.stop();
