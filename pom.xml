@@ -506,6 +506,7 @@
         <artifactId>ratis-grpc</artifactId>
         <version>${ratis.version}</version>
       </dependency>
+      <!-- This module was not available in version 3.3.1. Use ratis.version again with the next release. -->
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>

@@ -28,11 +28,14 @@ take_jdk() {
   return 1
 }
 
+# Prints the home directory of the user, also under sudo.
+user_home() { if [ -n "${SUDO_UID:-}" ]; then getent passwd "$SUDO_UID" | cut -d : -f 6 || true; else echo "${HOME:-/root}"; fi; }
+
 find_jdk() {
-  local home=${HOME:-/root} compiler
+  local home compiler
   take_jdk "${packaged_jdk:-}" "${JAVA_HOME:-}" /usr/lib/jvm/*25* /usr/lib/jvm/*2[6-9]* /opt/jdk* /opt/java* "$root/.build/jdk" && return
   # sudo passes on neither JAVA_HOME nor PATH, so this also looks where users install a JDK for themselves.
-  [ -z "${SUDO_UID:-}" ] || home=$(getent passwd "$SUDO_UID" | cut -d : -f 6)
+  home=$(user_home)
   compiler=$(realpath -q "$(command -v javac)" || true)
   take_jdk "${compiler%/bin/javac}" "$home"/.sdkman/candidates/java/* "$home"/.jdks/*
 }

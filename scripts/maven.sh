@@ -9,14 +9,14 @@ quiet=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
 fetched_jar() {
   local folder=$root/.build/tools/${1//:/-}
   compgen -G "$folder/*.jar" \
-    || { run_mvn -q -N org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -Dartifact="$1" -DoutputDirectory="$folder" >&2 && compgen -G "$folder/*.jar"; }
+    || { run_mvn -q -N "$dependency_plugin:copy" -Dartifact="$1" -DoutputDirectory="$folder" >&2 && compgen -G "$folder/*.jar"; }
 }
 
 # Prints the class path of the linters. On Maven's own class path they load and warm up once instead of twice for each module, which saves
 # two of five minutes of CPU time.
 linter_path() {
   local list=$root/.build/linter.classpath
-  [ "$list" -nt "$root/pom.xml" ] || "$maven_home/bin/mvn" -q -f "$root/.mvn/linter" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
+  [ "$list" -nt "$root/pom.xml" ] || "$maven_home/bin/mvn" -q -f "$root/.mvn/linter" "$dependency_plugin:build-classpath" \
     -DincludeScope=runtime -Dmdep.outputFile="$list" -Dmdep.regenerateFile=true >&2 || return
   cat "$list"
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
-# Finds Node.js, which bundles the console and runs the tools of the tests. The caller defines `fail MESSAGE [STATUS]`.
+# Finds Node.js, which bundles the console and runs the tools of the tests. The caller has sourced jdk.sh.
 wanted_node=26
 
 # Succeeds if the PATH has npm, and a Node.js that is new enough.
@@ -10,10 +10,10 @@ has_node() {
 
 # Afterwards the first Node.js on the PATH is new enough. It is not installed here, because the supported distributions have older versions.
 require_node() {
-  local home=${HOME:-/root} folder
+  local home folder
   ! has_node || return 0
   # sudo does not pass on the PATH, so this also looks where nvm, fnm, mise, asdf and Volta install Node.js for a user.
-  [ -z "${SUDO_UID:-}" ] || home=$(getent passwd "$SUDO_UID" | cut -d : -f 6)
+  home=$(user_home)
   for folder in "$home"/{.nvm/versions/node/*,.local/share/{fnm/node-versions/*/installation,mise/installs/node/*}}/bin \
     "$home"/{.asdf/installs/nodejs,.volta/tools/image/node}/*/bin; do
     if [ -x "$folder/node" ] && PATH=$folder:$PATH has_node; then export PATH=$folder:$PATH; return; fi

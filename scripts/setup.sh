@@ -3,6 +3,7 @@
 # Sets up a machine for building and testing. The caller sets `root` and has sourced jdk.sh, node.sh and packages.sh.
 maven_version=3.10.3
 maven_home=$root/.build/apache-maven-$maven_version
+dependency_plugin=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
 
 # The tests pack images with the first three, and use volumes through third-party NBD clients.
 test_packages=(busybox-static:busybox catatonit:catatonit apache2-bin:/usr/sbin/apache2 libnbd-bin:nbdcopy qemu-utils:qemu-io
@@ -36,7 +37,7 @@ download_maven() (
   say "Downloading Maven $maven_version into .build."
   draft=$(mktemp -d); trap 'rm -rf "$draft"' EXIT
   cd "$draft" || exit # outside the checkout, whose .mvn folder has options that an older Maven rejects
-  mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack -Dartifact=org.apache.maven:apache-maven:$maven_version:zip:bin \
+  mvn -q -B "$dependency_plugin:unpack" -Dartifact=org.apache.maven:apache-maven:$maven_version:zip:bin \
     -DoutputDirectory="$draft" > log 2>&1 || { cat log >&2; fail "Maven could not be downloaded. Check the network, or set a mirror in ~/.m2/settings.xml." 1; }
   chmod +x "$draft/${maven_home##*/}/bin/mvn"
   rm -rf "$maven_home" "$maven_home.new"

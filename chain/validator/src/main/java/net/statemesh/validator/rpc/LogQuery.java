@@ -184,7 +184,7 @@ record LogQuery(Set<Address> addresses, List<Set<Word>> topics) {
         for (Address address : addresses) {
             candidates.addAll(BlockStore.blocksWithLogsOf(chain.reading(), address, first, last));
         }
-        return List.copyOf(candidates);
+        return Collections.unmodifiableSet(candidates);
     }
 
     void visit(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code ./statemesh} in a checkout that has this repository's modules, and whose build only says that it was called. */
@@ -80,6 +81,18 @@ class CheckoutScriptTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"npm,Node.js (none) and npm v26.0.0", "node,Node.js v26.0.0 and npm (none)"})
+    void machineWithOnlyNodeOrOnlyNpmIsRefused(String program, String found) throws Exception {
+        checkout.variables.put("HOME", checkout.root.toString());
+        checkout.program("bin/" + program, "echo v26.0.0");
+
+        SystemProgram.Result result = checkout.runWith("jdk.sh", ". scripts/node.sh; PATH=$PWD/bin; require_node");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("requires Node.js 26 or later", found);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 ".nvm/versions/node/v%s",
@@ -96,7 +109,7 @@ class CheckoutScriptTest {
             checkout.program("home/" + installation.formatted(version) + "/bin/node", "echo v" + version);
         }
 
-        SystemProgram.Result result = checkout.runWith("node.sh", "require_node; env node --version");
+        SystemProgram.Result result = checkout.runWith("jdk.sh", ". scripts/node.sh; require_node; env node --version");
 
         assertThat(result.output()).isEqualTo("v26.0.0\n");
     }

@@ -2,6 +2,7 @@
 package net.statemesh.mesh.path;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class PeerPaths {
                 probes.add(new Probe(kind, link.pathId(), nowMicros, 0));
             }
         }
-        return List.copyOf(probes);
+        return Collections.unmodifiableList(probes);
     }
 
     /** Returns whether the routes may have to change. */
