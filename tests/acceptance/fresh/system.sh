@@ -52,10 +52,10 @@ start_system() {
   read -r _ < "$work/started" || fail "The system did not start."
 }
 
-# All processes and mounts of the system end with its first process.
+# All processes and mounts of the system end with its first process. If that died of SIGKILL, unshare would print an error.
 stop_system() {
   [ -n "$system_pid" ] || return 0
-  kill -KILL "$(first_process)"
+  kill "$(first_process)"
   wait "$system_pid" 2>/dev/null
 }
 
