@@ -53,9 +53,13 @@ start_system() {
 }
 
 # All processes and mounts of the system end with its first process. If that died of SIGKILL, unshare would print an error.
+# The signal is repeated because the kernel discards it until the first process has a handler.
 stop_system() {
   [ -n "$system_pid" ] || return 0
-  kill "$(first_process)"
+  while [ -d "/proc/$system_pid" ]; do
+    { kill "$(first_process)" || true; } 2>/dev/null
+    sleep 0.1
+  done
   wait "$system_pid" 2>/dev/null
 }
 
