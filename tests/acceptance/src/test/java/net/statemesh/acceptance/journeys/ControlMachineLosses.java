@@ -66,11 +66,12 @@ final class ControlMachineLosses extends NetworkJourney {
                     .on(
                             machine,
                             PASSPHRASE
-                                    + "statemesh zone join %s --no-install --machine %s --address %s %s"
+                                    + "statemesh zone join %s --no-install --machine %s --address %s %s %s"
                                             .formatted(
                                                     BACKUP,
                                                     machine,
                                                     address,
+                                                    Shell.LONG_TIMEOUT,
                                                     Optional.ofNullable(System.getProperty("statemesh.binaries"))
                                                             .map("--binaries "::concat)
                                                             .orElse("")))
