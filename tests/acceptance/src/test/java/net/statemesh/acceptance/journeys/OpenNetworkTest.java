@@ -131,8 +131,8 @@ class OpenNetworkTest {
     @Test
     @Order(4)
     void nodesThatStopServingRepayTheirCustomerAndLoseTheirRewards() throws IOException {
-        // Three more nodes on this host have less than their share of a real core.
-        journey.open(hostSpeed * 45 / 100, "1h");
+        // With three more nodes, two CPUs leave as little as a tenth of a real core for each challenge.
+        journey.open(hostSpeed / 4, "1h");
         GuestOperator throttled = boot(6);
         GuestOperator stopped = boot(7);
         GuestOperator towerOnly = boot(8);
@@ -142,7 +142,8 @@ class OpenNetworkTest {
         guests.forEach(guest -> guest.awaitEarnings("heldBackMicros"));
         assertThat(towerOnly.rewardsWei()).isPositive();
 
-        limit(throttled, 100, 1024);
+        // This is 220m of the zone's cores.
+        limit(throttled, 55, 1024);
         // The kubelet goes on reporting this pod as running.
         stopped.run("ip link set $(ip -o route get " + address + " | sed 's/.* dev \\([^ ]*\\).*/\\1/') down")
                 .succeeded();
