@@ -40,6 +40,12 @@ class OpenNetworkTest {
             fi
             """;
 
+    /** Gives a machine four times the CPU weight of a guest. */
+    private static final String PREFER = """
+            cd /sys/fs/cgroup
+            if [ -e cgroup.controllers ]; then echo 1200 > .$1/cpu.weight; else echo 12288 > cpu$1/cpu.shares; fi
+            """;
+
     private static final String SPLIT = """
             for group in /sys/fs/cgroup$1 /sys/fs/cgroup/*$1; do
               [ -d $group ] || continue
@@ -133,6 +139,7 @@ class OpenNetworkTest {
     void nodesThatStopServingRepayTheirCustomerAndLoseTheirRewards() throws IOException {
         // With three more nodes, two CPUs leave as little as a tenth of a real core for each challenge.
         journey.open(hostSpeed / 4, "1h");
+        preferControlMachine();
         GuestOperator throttled = boot(6);
         GuestOperator stopped = boot(7);
         GuestOperator towerOnly = boot(8);
@@ -188,6 +195,12 @@ class OpenNetworkTest {
         setup.admin()
                 .run("sh", "-ec", LIMIT, "sh", guest.cgroup(), Integer.toString(cpuMillis), Integer.toString(memoryMib))
                 .succeeded();
+    }
+
+    /** Three challenges at once would otherwise starve the master, which abandons them when it loses its lease. */
+    private void preferControlMachine() {
+        String cgroup = "/sm-" + setup.file("zone.json").path("network") + "/" + Setup.CONTROL_MACHINE;
+        setup.admin().run("sh", "-ec", PREFER, "sh", cgroup).succeeded();
     }
 
     private static boolean isFailing(GuestOperator guest) {
