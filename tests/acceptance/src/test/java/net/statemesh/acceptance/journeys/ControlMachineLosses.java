@@ -28,14 +28,16 @@ final class ControlMachineLosses extends NetworkJourney {
     private static final long MILLICORES = 250;
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
+    private final ZoneFreezer secondZone;
     private final List<String> entries = new ArrayList<>();
     private String survivor = Setup.CONTROL_MACHINE;
     private Instant steadySince;
     private String replica;
     private String diaryUrl;
 
-    ControlMachineLosses(Customer customer) throws IOException, InterruptedException {
+    ControlMachineLosses(Customer customer, ZoneFreezer secondZone) throws IOException, InterruptedException {
         super(customer);
+        this.secondZone = secondZone;
     }
 
     /** The wallet pays before the other machines join, so that the ledger is an existing one when it is first replicated. */
@@ -55,6 +57,7 @@ final class ControlMachineLosses extends NetworkJourney {
                         "statemesh host stop billing postgres zone-storage zone-master enrollment kube-controller-manager chain zone-maintenance")
                 .succeeded();
         remote.admin().on("node-1", "statemesh host stop tower").succeeded();
+        secondZone.freeze();
         setup.admin()
                 .on(survivor, PASSPHRASE + "statemesh zone backup --no-images " + BACKUP)
                 .succeeded();
@@ -121,7 +124,7 @@ final class ControlMachineLosses extends NetworkJourney {
         eventually(() -> assertThat(
                         setup.admin().on(survivor, "wg show smregion peers").succeeded())
                 .isBlank());
-        awaitCallsAcross();
+        secondZone.whileThawed(this::awaitCallsAcross);
         step("The zones call each other through an edge machine.");
     }
 
@@ -132,7 +135,7 @@ final class ControlMachineLosses extends NetworkJourney {
         long epoch =
                 json(owner(), "chain", "status", "--rpc=" + rpc).path("epoch").asLong();
         eventually(() -> owner().kubectl("get", "pods").succeeded());
-        awaitCallsAcross();
+        secondZone.whileThawed(this::awaitCallsAcross);
         step("  The zones call each other.");
         eventually(this::signIn);
         deployWithVolume();

@@ -6,14 +6,18 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two CPUs carry four control machines only if the network has one validator, and its second zone one node. */
+/**
+ * Two CPUs carry four control machines only if the network has one validator. The second zone has one node, and runs only while the test
+ * checks calls between the zones.
+ */
 @Tag("machines")
 class NetworkFailoverTest {
     @Test
     void aZoneOutlivesEachOfItsControlMachines() throws IOException, InterruptedException {
-        try (Setup setup = NetworkJourney.start("--validators=1")) {
+        try (Setup setup = NetworkJourney.start("--validators=1");
+                ZoneFreezer secondZone = new ZoneFreezer(setup.secondZone())) {
             setup.admin().ok("dev", "node", "kill", "node-2", "--data=" + setup.secondZone());
-            ControlMachineLosses losses = new ControlMachineLosses(setup.customer(Capability.FAILOVER));
+            ControlMachineLosses losses = new ControlMachineLosses(setup.customer(Capability.FAILOVER), secondZone);
             try {
                 losses.perform();
                 losses.finish();
