@@ -27,15 +27,20 @@ final class ControlMachineLosses extends NetworkJourney {
                     + " -c \"select count(*) from pg_stat_replication where state = 'streaming'\"";
     private static final long MILLICORES = 250;
     private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final int CONTROL_WEIGHT = 300;
 
-    private final ZoneFreezer secondZone;
+    /** A machine that is cut off keeps restarting its services, which would starve the two that have the quorum. */
+    private static final int ISOLATED_WEIGHT = 50;
+
+    private final ZoneCpu firstZone = new ZoneCpu(setup.zone().folder());
+    private final ZoneCpu secondZone;
     private final List<String> entries = new ArrayList<>();
     private String survivor = Setup.CONTROL_MACHINE;
     private Instant steadySince;
     private String replica;
     private String diaryUrl;
 
-    ControlMachineLosses(Customer customer, ZoneFreezer secondZone) throws IOException, InterruptedException {
+    ControlMachineLosses(Customer customer, ZoneCpu secondZone) throws IOException, InterruptedException {
         super(customer);
         this.secondZone = secondZone;
     }
@@ -96,7 +101,9 @@ final class ControlMachineLosses extends NetworkJourney {
         step("The ledger's primary " + primary + " is cut off.");
         useOtherThan(primary);
         setup.admin().ok("dev", "node", "isolate", primary);
+        firstZone.setWeight(primary, ISOLATED_WEIGHT);
         verify();
+        firstZone.setWeight(primary, CONTROL_WEIGHT);
         setup.zone().startNode(primary);
         for (String machine : List.of("control-2", "control-3", Setup.CONTROL_MACHINE)) {
             step(machine + " loses power while " + awaitReplicatedLedger() + " has the ledger's primary.");

@@ -15,7 +15,7 @@ class NetworkFailoverTest {
     @Test
     void aZoneOutlivesEachOfItsControlMachines() throws IOException, InterruptedException {
         try (Setup setup = NetworkJourney.start("--validators=1");
-                ZoneFreezer secondZone = new ZoneFreezer(setup.secondZone())) {
+                ZoneCpu secondZone = new ZoneCpu(setup.secondZone())) {
             setup.admin().ok("dev", "node", "kill", "node-2", "--data=" + setup.secondZone());
             ControlMachineLosses losses = new ControlMachineLosses(setup.customer(Capability.FAILOVER), secondZone);
             try {
