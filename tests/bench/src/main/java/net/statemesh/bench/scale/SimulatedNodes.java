@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
+import net.statemesh.api.node.OperatorSettings;
 import net.statemesh.api.node.ZoneAddresses;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.machine.Ipv4Range;
@@ -124,6 +125,8 @@ final class SimulatedNodes implements AutoCloseable {
                 .withNewMetadata()
                 .withNamespace(ZoneManifests.NODE_LEASE_NAMESPACE)
                 .withName(name)
+                // The scheduler places no pods on an enrolled node until it has published its settings.
+                .addToAnnotations(OperatorSettings.ANNOTATION, OperatorSettings.NONE.published())
                 .endMetadata()
                 .withNewSpec()
                 .withHolderIdentity(name)
