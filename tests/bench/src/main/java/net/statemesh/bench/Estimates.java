@@ -28,7 +28,7 @@ final class Estimates {
             entry("failover-gateway", 3), // 5 rounds
             entry("failover-kubernetes", 7), // 235 s of requests
             entry("failover-volume", 17), // two zones, each with 20 losses and a restart after each
-            entry("failover-wan", 30), // 20 losses of about 75 s each, most of it for the boot
+            entry("failover-wan", 30), // 20 losses of about 75 s each
             entry("files", 5), // 7 rounds
             entry("first-use", 6), // a start of 96 s, and four commands of up to a minute
             entry("lachesis", 2), // 17 passes
