@@ -40,11 +40,15 @@ abstract class JourneyRun {
     final void start() throws Throwable {
         String running = System.getProperty("statemesh.zone", "");
         setup = running.isEmpty() ? Setup.create(engine) : Setup.borrow(Path.of(running));
-        journeys = new Journeys(setup, Capability.select(System.getProperty("statemesh.journeys", ""), setup.engine()));
+        List<Capability> selected = Capability.select(System.getProperty("statemesh.journeys", ""), setup.engine());
+        journeys = new Journeys(setup, selected);
         if (journeys.isEmpty()) {
             return;
         }
         if (running.isEmpty()) {
+            if (engine == Engine.KUBERNETES && selected.size() > 1) {
+                LenientGenesis.write(setup.zone().folder());
+            }
             Journeys.timed("the zone is up", () -> setup.up(options));
         }
         journeys.prepare();
