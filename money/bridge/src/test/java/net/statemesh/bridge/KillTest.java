@@ -47,9 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a real process, whose signature every transfer needs and which is the only relayer, after a random number of its requests. */
 @Tag("acceptance")
-@Tag("long")
 class KillTest {
-    private static final int KILLS = 100;
+    private static final int KILLS = Integer.getInteger("statemesh.kills", 100);
     private static final int MAX_REQUESTS = 90;
 
     private final Semaphore requests = new Semaphore(0);

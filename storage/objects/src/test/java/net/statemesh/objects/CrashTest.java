@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills the server's process, and cuts the power of its file system, while clients write. */
 @Tag("acceptance")
-@Tag("long")
 @Timeout(1800)
 class CrashTest {
     private static final int CRASHES = Integer.getInteger("statemesh.crashes", 100);

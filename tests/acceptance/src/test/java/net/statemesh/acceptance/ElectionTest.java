@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** A zone as {@code up} starts it without options: the chain says which nodes it uses. */
 @Tag("acceptance")
+@Tag("soak")
 class ElectionTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {

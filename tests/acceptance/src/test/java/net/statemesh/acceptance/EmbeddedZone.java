@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -54,25 +55,49 @@ public final class EmbeddedZone implements Zone {
     private volatile String program = Shell.statemesh();
     private final boolean isBorrowed;
 
+    /** It is present if another class takes the zone over. */
+    private final Optional<SharedHome> successor;
+
     public EmbeddedZone() {
-        home = newHome();
-        folder = home.resolve("zone");
-        isBorrowed = false;
-        List<Integer> ports = FreePorts.several(2);
-        httpsPort = ports.getFirst();
-        httpPort = ports.getLast();
-        purge = Companion.script(Path.of("/dev/null"), PURGE, Shell.statemesh(), folder.toString(), home.toString());
+        this(newHome(), Optional.empty(), Optional.empty());
     }
 
     /** Uses a zone that is already running, and leaves it running when it is closed. */
     public EmbeddedZone(Path running) {
-        JsonNode settings = Shell.json(running.resolve("zone.json"));
-        home = newHome();
-        folder = running;
-        isBorrowed = true;
-        httpsPort = settings.path("httpsPort").asInt();
-        httpPort = settings.path("httpPort").asInt();
-        purge = Companion.script(Path.of("/dev/null"), "read -r _; rm -rf \"$1\"", home.toString());
+        this(newHome(), Optional.of(running), Optional.empty());
+    }
+
+    private EmbeddedZone(Path home, Optional<Path> borrowed, Optional<SharedHome> successor) {
+        this.home = home;
+        this.successor = successor;
+        folder = borrowed.orElse(home.resolve("zone"));
+        isBorrowed = borrowed.isPresent();
+        List<Integer> ports = exists() ? savedPorts() : FreePorts.several(2);
+        httpsPort = ports.getFirst();
+        httpPort = ports.getLast();
+        String script = successor.isPresent() ? "read -r _" : isBorrowed ? "read -r _; rm -rf \"$3\"" : PURGE;
+        purge = Companion.script(Path.of("/dev/null"), script, Shell.statemesh(), folder.toString(), home.toString());
+    }
+
+    /** Returns the zone that this class shares with others, if it does. The first class finds that it does not {@link #exists() exist} yet. */
+    public static Optional<EmbeddedZone> shared() {
+        return SharedHome.ofThisRun().map(shared -> {
+            EmbeddedZone zone = new EmbeddedZone(
+                    shared.path(), Optional.empty(), Optional.of(shared).filter(SharedHome::isKept));
+            zone.endedByTest.addAll(shared.expectedExits());
+            return zone;
+        });
+    }
+
+    /** Returns whether {@code up} has created the zone. */
+    public boolean exists() {
+        return Files.exists(folder.resolve("zone.json"));
+    }
+
+    private List<Integer> savedPorts() {
+        JsonNode settings = Shell.json(folder.resolve("zone.json"));
+        return List.of(
+                settings.path("httpsPort").asInt(), settings.path("httpPort").asInt());
     }
 
     private static Path newHome() {
@@ -95,7 +120,8 @@ public final class EmbeddedZone implements Zone {
 
     /** Three nodes of two operators, and the example. Without elections: a node that one test takes away would be in jail for the next. */
     static EmbeddedZone start() {
-        return startWith("--operators", "alice,bob", "--no-elections");
+        EmbeddedZone zone = shared().orElseGet(EmbeddedZone::new);
+        return zone.exists() ? zone : zone.started("--operators", "alice,bob", "--no-elections");
     }
 
     /** Adds the options for upstream Kubernetes. Its executables are in the folder {@code statemesh.binaries}, or else are downloaded. */
@@ -109,13 +135,16 @@ public final class EmbeddedZone implements Zone {
     }
 
     static EmbeddedZone startWith(String... options) {
-        EmbeddedZone zone = new EmbeddedZone();
+        return new EmbeddedZone().started(options);
+    }
+
+    private EmbeddedZone started(String... options) {
         try {
-            zone.up(options);
-            zone.addOwner();
-            return zone;
+            up(options);
+            addOwner();
+            return this;
         } catch (AssertionError e) {
-            try (zone) {
+            try (EmbeddedZone _ = this) {
                 throw e;
             }
         }
@@ -306,6 +335,21 @@ public final class EmbeddedZone implements Zone {
 
     /** Removes the zone. Fails if anything is left of it, or if a process crashed before or during the shutdown. */
     void purge(String names) throws IOException {
+        assertNoCrashUntil(() -> MachineState.assertPurged(this, folder, names));
+    }
+
+    /** Leaves the zone to the next class, without this class's projects and applications. */
+    private void handOver(SharedHome shared) throws IOException {
+        assertNoCrashUntil(() -> {
+            admin().kubectl("delete", "projects", "--field-selector=metadata.name!=default", "--wait=false")
+                    .succeeded();
+            admin().kubectl("delete", "applications", "--field-selector=metadata.name!=" + EXAMPLE, "--wait=false")
+                    .succeeded();
+            shared.saveExpectedExits(endedByTest);
+        });
+    }
+
+    private void assertNoCrashUntil(Closeable lastStep) throws IOException {
         List<String> crashes = new ArrayList<>();
         for (JsonNode record : Files.isDirectory(folder.resolve("run")) ? records() : List.<JsonNode>of()) {
             long pid = record.path("pid").asLong();
@@ -314,7 +358,7 @@ public final class EmbeddedZone implements Zone {
             }
         }
         try (ZoneLogs logs = new ZoneLogs(folder.resolve("logs"))) {
-            MachineState.assertPurged(this, folder, names);
+            lastStep.close();
             crashes.addAll(logs.crashes(endedByTest));
         }
         assertThat(crashes).as("crashes of the zone's processes").isEmpty();
@@ -323,6 +367,10 @@ public final class EmbeddedZone implements Zone {
     @Override
     public void close() {
         try {
+            if (successor.isPresent()) {
+                handOver(successor.get());
+                return;
+            }
             if (!isBorrowed && Files.exists(folder)) {
                 purge(names());
             }

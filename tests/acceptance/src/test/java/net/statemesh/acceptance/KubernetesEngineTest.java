@@ -24,6 +24,7 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(1)
+    @Tag("soak")
     class SigningIn extends ConsoleAccess {
         SigningIn() {
             super(zone());
@@ -32,6 +33,7 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(2)
+    @Tag("soak")
     class Builds extends ZoneBuilds {
         Builds() {
             super(zone());
@@ -40,6 +42,7 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(3)
+    @Tag("soak")
     class VirtualMachines extends TinyVmLife {
         VirtualMachines() {
             super(zone());
@@ -59,6 +62,7 @@ class KubernetesEngineTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(4)
+    @Tag("soak")
     class WithFullQuota extends FullQuota {
         WithFullQuota() {
             super(zone());

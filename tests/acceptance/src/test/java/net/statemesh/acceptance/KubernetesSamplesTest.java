@@ -7,6 +7,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** On a real Kubernetes. */
 @Tag("kubernetes")
 @Isolated("its builds and databases take both processors")
+@Tag("soak")
 class KubernetesSamplesTest extends Samples<KubernetesZone> {
     @Override
     KubernetesZone startEmpty() {

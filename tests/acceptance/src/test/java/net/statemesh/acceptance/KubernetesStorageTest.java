@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** File systems and buckets on enrolled nodes with the upstream kubelet. */
 @Tag("machines")
+@Tag("soak")
 class KubernetesStorageTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades the Debian package of the last release under systemd, on a control machine and on a node that runs an application. */
+/** Upgrades the Debian package of an older release under systemd, on a control machine and on a node that runs an application. */
 @Tag("machines")
+@Tag("soak")
 class PackageUpgradeTest {
     private static final int CONTROL = 1;
     private static final int NODE = 5;
@@ -44,8 +45,8 @@ class PackageUpgradeTest {
 
     @Test
     @Timeout(3600)
-    void theUnitsOfTheLastReleaseBecomeAliasesWhileTheApplicationRuns() throws IOException {
-        createZoneOfTheLastRelease();
+    void theUnitsOfAnOlderReleaseBecomeAliasesWhileTheApplicationRuns() throws IOException {
+        createZoneOfAnOlderRelease();
         String container = machines.run(CONTROL, CONTAINER);
 
         upgradeControlMachine();
@@ -57,7 +58,7 @@ class PackageUpgradeTest {
         theNodeServesAfterAPowerCut();
     }
 
-    private void createZoneOfTheLastRelease() throws IOException {
+    private void createZoneOfAnOlderRelease() throws IOException {
         BareZone zone = new BareZone(machines);
         machines.powerOn(CONTROL, "control-1", "first");
         machines.install(CONTROL, EARLIER);

@@ -23,11 +23,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes a zone of the last release through upgrades, a rotation of its CAs and reboots, under systemd and {@linkplain BareTraffic traffic}. */
+/** Takes a zone of an older release through upgrades, a rotation of its CAs and reboots, under systemd and {@linkplain BareTraffic traffic}. */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(3600)
+@Tag("soak")
 class RollingUpgradeTest {
     private static final List<Integer> CONTROL_MACHINES = List.of(1, 2);
     private static final List<Integer> NODES = List.of(5, 6);
@@ -43,7 +44,7 @@ class RollingUpgradeTest {
 
     @BeforeAll
     @Timeout(2400)
-    void createZoneOfTheLastRelease() throws IOException {
+    void createZoneOfAnOlderRelease() throws IOException {
         Path files = Files.createDirectories(work.resolve("files"));
         Path current = BareMachines.buildPackage(Shell.statemesh(), CURRENT, files);
         publish(BareMachines.buildPackage(Shell.statemesh(), NEXT, work), files.resolve("repository"));
@@ -87,7 +88,7 @@ class RollingUpgradeTest {
 
     @Test
     @Order(1)
-    void controlMachinesOfTheLastReleaseUpgradeInTurnAndKeepTheirNodes() {
+    void controlMachinesOfAnOlderReleaseUpgradeInTurnAndKeepTheirNodes() {
         CONTROL_MACHINES.parallelStream().forEach(control -> {
             machines.install(control, CURRENT);
             machines.run(control, "statemesh zone upgrade --no-backup --timeout 10m" + BareMachines.BINARIES);
@@ -97,7 +98,7 @@ class RollingUpgradeTest {
 
     @Test
     @Order(2)
-    void nodesOfTheLastReleaseUpgrade() {
+    void nodesOfAnOlderReleaseUpgrade() {
         for (int node : NODES) {
             awaitRedundancy();
             machines.install(node, CURRENT);

@@ -5,12 +5,12 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
-/** File systems and buckets on the embedded API server, in a zone of their own, because these tests stop nodes. */
+/** File systems and buckets on the embedded API server. These tests stop nodes. */
 @Tag("acceptance")
 class SharedStorageTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--no-elections", "--validators=0");
+        return EmbeddedZone.start();
     }
 
     @Nested
@@ -29,6 +29,7 @@ class SharedStorageTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(2)
+    @Tag("soak")
     class BucketsUnderLoad extends BucketFaults {
         BucketsUnderLoad() {
             super(zone());
@@ -37,6 +38,7 @@ class SharedStorageTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(3)
+    @Tag("soak")
     class Faults extends FileSystemFaults {
         Faults() {
             super(zone());

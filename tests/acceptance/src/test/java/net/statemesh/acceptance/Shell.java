@@ -77,7 +77,7 @@ public final class Shell {
         return Path.of(System.getProperty("statemesh.root", "."), "statemesh").toString();
     }
 
-    /** Returns the {@code statemesh} script in a packaged checkout of the last release. */
+    /** Returns the {@code statemesh} script in a packaged checkout of the release that {@code tests/suites.txt} names. */
     public static Path release() {
         String program = System.getProperty("statemesh.release");
         assertThat(program)

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Virtual machines in a zone of their own, because these tests stop nodes. */
+/** Virtual machines on the embedded engine. These tests stop nodes. */
 @Tag("acceptance")
 class VirtualMachineTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--no-elections", "--validators=0");
+        return EmbeddedZone.start();
     }
 
     @BeforeAll

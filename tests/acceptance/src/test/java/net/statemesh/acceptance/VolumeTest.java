@@ -4,7 +4,7 @@ package net.statemesh.acceptance;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** A zone of its own: these take nodes away, and stop it. */
+/** Volumes on the embedded engine. These tests stop nodes, and the zone. */
 @Tag("acceptance")
 class VolumeTest extends ZoneSubjects<EmbeddedZone> {
     @Override
@@ -30,6 +30,7 @@ class VolumeTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @ZoneLocks.Alone
+    @Tag("soak")
     class OfDatabases extends LastingDatabase {
         OfDatabases() {
             super(zone());

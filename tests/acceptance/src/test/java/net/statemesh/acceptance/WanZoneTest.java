@@ -57,6 +57,7 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
+        @Tag("soak")
         class Composing extends ComposeFiles {
             Composing() {
                 super(zone());
@@ -71,6 +72,7 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
         }
 
         @Nested
+        @Tag("soak")
         class Routing extends Traffic {
             Routing() {
                 super(zone());
@@ -80,6 +82,7 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(2)
+    @Tag("soak")
     class Detection {
         @Test
         void noNodeIsDeclaredDeadIn15Minutes() {
@@ -103,6 +106,7 @@ class WanZoneTest extends ZoneSubjects<EmbeddedZone> {
 
     @Nested
     @Order(3)
+    @Tag("soak")
     class LosingANode extends NodeLoss {
         LosingANode() {
             super(zone());

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every test belongs to a suite, so that some command of {@code ./build} runs it. */
 class SuitesTest {
-    /** Each of these tags takes a test out of {@code ./build test} and into one end-to-end suite. */
+    /** Each of these tags takes a test out of {@code ./build test} and into {@code ./build verify}, and says what the test needs. */
     private static final Set<String> END_TO_END = Set.of("acceptance", "kubernetes", "machines", "journeys");
 
-    private static final Set<String> OTHERS = Set.of("property", "simulation", "conformance", "slow", "long");
+    private static final Set<String> OTHERS = Set.of("property", "simulation", "conformance", "slow", "soak");
 
     @Test
     void everyTestOfEveryModuleBelongsToOneSuite() throws IOException {
@@ -39,19 +39,18 @@ class SuitesTest {
     @Test
     void testsThatNoSuiteWouldRunAreNamed(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("Samples.java"), """
-                @Tag("long") class OnlyLongTest { @Test void a() {} }
                 class Misnamed { @Test void b() {} }
                 abstract class NeverExtended { @Test void c() {} }
                 class OuterTest { class NotNested { @Test void d() {} } @Tag("acceptence") @Test void e() {} }
                 @Tag("machines") class TwiceTest { @Tag("kubernetes") @Test void f() {} }
-                abstract class Shared<T> { @Tag("long") @Test void inherited() {} }
+                abstract class Shared<T> { @Tag("soak") @Test void inherited() {} }
                 @Tag("acceptance") class FineTest { @Nested class Inner extends Shared<String> {} }
                 """);
 
         assertThat(problems(TestMethods.below(folder)))
                 .map(problem -> problem.substring(0, problem.indexOf(' ')))
                 .containsExactlyInAnyOrder(
-                        "OnlyLongTest.a", "Misnamed.b", "NeverExtended.c", "NotNested.d", "OuterTest.e", "TwiceTest.f");
+                        "Misnamed.b", "NeverExtended.c", "NotNested.d", "OuterTest.e", "TwiceTest.f");
     }
 
     private static List<String> problems(List<TestMethods.TestMethod> methods) {
@@ -70,9 +69,6 @@ class SuitesTest {
         }
         if (suites > 1) {
             return Optional.of("belongs to several suites: " + tags);
-        }
-        if (suites == 0 && tags.contains("long") && !tags.contains("conformance")) {
-            return Optional.of("is left out of ./build test as long, and has no suite's tag");
         }
         return Optional.empty();
     }

@@ -41,7 +41,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** Buckets on a real SeaweedFS, whose executable {@code weed} must be on the path or in the property {@code statemesh.weed}. */
 @Tag("acceptance")
-@Tag("long")
 @Timeout(300)
 class MasterExternalBucketTest extends MasterFixture {
     private static final String ADMINISTRATOR = "zone-administrator";

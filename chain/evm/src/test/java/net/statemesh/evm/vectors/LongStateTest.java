@@ -7,9 +7,9 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** State tests that take minutes: {@code ./build conformance} runs them, {@code ./build test} does not. */
+/** State tests that take minutes: {@code ./build soak} runs them. */
 @Tag("conformance")
-@Tag("long")
+@Tag("soak")
 class LongStateTest {
     @TestFactory
     Stream<DynamicContainer> interpreted() throws IOException {

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * machine's packages; npm's registry and Maven Central are the only ones that are asked.
  */
 @Tag("acceptance")
-@Tag("long")
 class SourceBuildsTest extends SourcesFixture {
     private static final String NODE_PACKAGE =
             "{\"scripts\": {\"start\": \"node server.js\"}, \"dependencies\": {\"ms\": \"2.1.3\"}}";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("machines")
+@Tag("soak")
 class BusyNodesTest {
     private static final int EPOCHS = 5;
     private static final int MAX_LOAD_SECONDS = 900;

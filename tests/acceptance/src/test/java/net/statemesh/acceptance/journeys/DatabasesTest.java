@@ -29,14 +29,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The guarantees of PostgreSQL databases on upstream Kubernetes. Each method can run alone, and one zone runs at a time.
- * With {@code statemesh.zone}, all use that zone, and another project stands for the other zone.
+ * In a zone that is provided, all use that zone, and another project stands for the other zone.
  */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DatabasesTest {
     private static final int NODE_LOSSES = Integer.getInteger("statemesh.databases.losses", 20);
-    private static final boolean IS_BORROWED = System.getProperty("statemesh.zone") != null;
+    private static final boolean IS_BORROWED =
+            System.getProperty("statemesh.zone") != null || System.getProperty("statemesh.shared.home") != null;
     private static final String ORDERS = "select string_agg(id::text, ',' order by id) from orders";
 
     /** Every write opens a new connection, and so needs a valid password. */

@@ -21,7 +21,6 @@ class FullProjectTest {
     @Test
     void customerWhoFillsEveryStoreIsRefusedAndHarmsNobody() throws IOException, InterruptedException {
         try (Setup setup = Setup.startOrBorrow()) {
-            setup.awaitAllElected();
             new Filling(setup.customer(Capability.ISOLATION).sibling("full").register()).perform();
         }
     }

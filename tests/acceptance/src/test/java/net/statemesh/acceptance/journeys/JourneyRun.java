@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.acceptance.journeys;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,14 +37,13 @@ abstract class JourneyRun {
 
     @BeforeAll
     final void start() throws Throwable {
-        String running = System.getProperty("statemesh.zone", "");
-        setup = running.isEmpty() ? Setup.create(engine) : Setup.borrow(Path.of(running));
+        setup = Setup.provided().orElseGet(() -> Setup.create(engine));
         List<Capability> selected = Capability.select(System.getProperty("statemesh.journeys", ""), setup.engine());
         journeys = new Journeys(setup, selected);
         if (journeys.isEmpty()) {
             return;
         }
-        if (running.isEmpty()) {
+        if (!setup.zone().exists()) {
             if (engine == Engine.KUBERNETES && selected.size() > 1) {
                 LenientGenesis.write(setup.zone().folder());
             }

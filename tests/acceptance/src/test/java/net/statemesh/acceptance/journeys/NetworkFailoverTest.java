@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * checks calls between the zones.
  */
 @Tag("machines")
+@Tag("soak")
 class NetworkFailoverTest {
     @Test
     void aZoneOutlivesEachOfItsControlMachines() throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -55,21 +56,29 @@ final class Setup implements AutoCloseable {
 
     /** Uses a zone that keeps running afterwards. Project names get a suffix, because earlier runs have left theirs. */
     static Setup borrow(Path folder) {
-        return new Setup(
-                new EmbeddedZone(folder),
-                Engine.of(folder),
-                "-" + UUID.randomUUID().toString().substring(0, 4));
+        return new Setup(new EmbeddedZone(folder), Engine.of(folder), uniqueSuffix());
     }
 
-    /** Starts a zone on Kubernetes, unless the system property {@code statemesh.zone} names one that runs. */
+    private static String uniqueSuffix() {
+        return "-" + UUID.randomUUID().toString().substring(0, 4);
+    }
+
+    /** Returns the zone that the system property {@code statemesh.zone} names, or that {@code ./build verify} shares between classes. */
+    static Optional<Setup> provided() {
+        return Optional.ofNullable(System.getProperty("statemesh.zone"))
+                .map(running -> borrow(Path.of(running)))
+                .or(() -> EmbeddedZone.shared().map(zone -> new Setup(zone, Engine.KUBERNETES, uniqueSuffix())));
+    }
+
+    /** Starts a zone on Kubernetes with these options, unless one is {@linkplain #provided() provided}. */
     static Setup startOrBorrow(String... options) {
-        String running = System.getProperty("statemesh.zone");
-        if (running != null) {
-            return borrow(Path.of(running));
-        }
-        Setup setup = create(Engine.KUBERNETES);
+        Optional<Setup> provided = provided();
+        Setup setup = provided.orElseGet(() -> create(Engine.KUBERNETES));
         try {
-            setup.up(options);
+            if (!setup.zone.exists()) {
+                setup.up(provided.isPresent() ? new String[0] : options);
+            }
+            setup.awaitAllElected();
             return setup;
         } catch (RuntimeException | AssertionError e) {
             try (setup) {

@@ -2,7 +2,6 @@
 package net.statemesh.acceptance.journeys;
 
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,10 +16,7 @@ class UntrustedCodeTest {
 
     @BeforeAll
     void start() {
-        setup = Setup.startOrBorrow(Stream.ofNullable(System.getProperty("statemesh.binaries.runtime"))
-                .map(folder -> "--binaries=" + folder)
-                .toArray(String[]::new));
-        setup.awaitAllElected();
+        setup = Setup.startOrBorrow();
     }
 
     @AfterAll

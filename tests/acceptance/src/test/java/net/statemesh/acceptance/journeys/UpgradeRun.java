@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Upgrades a running zone of the last release to this one. The release's own CLI performs the journeys that store something: a volume, a bucket, a
+ * Upgrades a running zone of the last release to this one. The release's own CLI performs the journeys that store something: a volume, a database, a bucket, a
  * file system, a virtual machine, users, and a ledger with a funded pot. The property {@code statemesh.release} names its executable, and
  * {@code statemesh.journeys} can select some of these journeys.
  */
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 abstract class UpgradeRun {
     private static final List<Capability> STORED = List.of(
             Capability.VOLUMES,
+            Capability.DATABASES,
             Capability.BUCKETS,
             Capability.FILES,
             Capability.VMS,

@@ -8,13 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** StateMesh's own storage under real kubelets. The zone leaves the cluster with volumes still mounted. */
+/** StateMesh's routers and storage on an existing cluster. The zone leaves the cluster with volumes still mounted. */
 @Tag("kubernetes")
-class KubernetesVolumeTest extends ZoneSubjects<KubernetesZone> {
+class ExistingClusterTest extends ZoneSubjects<KubernetesZone> {
     private static final String[] OPTIONS = {"--storage", "--near-buckets", "--timeout", "600"};
 
     @Override
@@ -23,7 +24,16 @@ class KubernetesVolumeTest extends ZoneSubjects<KubernetesZone> {
     }
 
     @Nested
+    @Order(1)
+    class Routers extends ClusterRouters {
+        Routers() {
+            super(zone());
+        }
+    }
+
+    @Nested
     @ZoneLocks.Alone
+    @Tag("soak")
     class OfFiles extends VolumeLife {
         OfFiles() {
             super(zone(), zone().api().getHost());
