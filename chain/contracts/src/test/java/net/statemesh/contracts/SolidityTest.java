@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import net.statemesh.machine.SystemProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sources in Solidity: that the room's bytecode is theirs, and that they pass their own tests. */
+@Tag("slow")
 class SolidityTest {
     private static final Path ROOM = Path.of(System.getProperty("statemesh.root"), "chain/contracts");
     /** Ten times what it takes on a quiet machine; the first run fetches the compiler. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The contract and {@link PlainElections} live through the same random histories. */
 @Tag("property")
+@Tag("slow")
 class TowerHistoriesTest {
     /** Ten thousand take minutes. */
     private static final int HISTORIES = Integer.getInteger("statemesh.histories", Seeds.count(200));

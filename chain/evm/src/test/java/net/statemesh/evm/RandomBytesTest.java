@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Noise as code, as init code and as transactions: nothing is thrown, nothing hangs, no wei appears. */
 @Tag("property")
+@Tag("slow")
 class RandomBytesTest {
     private static final long SEED = 20_261_122;
     private static final int PROGRAMS = 6_000;

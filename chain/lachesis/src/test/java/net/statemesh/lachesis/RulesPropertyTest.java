@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lachesis against the rules word by word, on random DAGs. */
 @Tag("property")
+@Tag("slow")
 class RulesPropertyTest {
     private static final int SEEDS = 60;
     private static final int EVENTS = 160;

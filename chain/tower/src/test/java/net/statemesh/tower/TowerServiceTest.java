@@ -33,10 +33,12 @@ import net.statemesh.validator.genesis.NetworkFile;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real node of a chain whose slots last a second. */
+@Tag("slow")
 class TowerServiceTest {
     private static final long ROOMY_GAS_PER_SECOND = 100_000_000;
     private static final NetworkDescription.Towers TOWERS = new NetworkDescription.Towers(

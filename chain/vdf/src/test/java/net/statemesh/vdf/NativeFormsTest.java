@@ -35,6 +35,7 @@ class NativeFormsTest {
     /** Through {@link ClassGroup}, a library that declined everything would pass as well. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("sizes")
+    @Tag("slow")
     void takesOrdinaryFormsAndAgreesWithJava(int bits) {
         Discriminant d = discriminant(bits);
         ClassGroup java = new ClassGroup(d, Backend.JAVA);

@@ -222,6 +222,7 @@ class VerifierTest {
     @ParameterizedTest(name = "{0} bits, {1} of 1000 blobs")
     @CsvSource({"64, 600", "256, 350", "1024, 40", "2048, 10"})
     @Tag("property")
+    @Tag("slow")
     void mutatedBlobsAreFalseAndNeverThrow(int bits, int perMille) {
         long blobs = Long.getLong("statemesh.vdf.mutations", 4000) * perMille / 1000;
         Case c = Case.of(bits, 700);

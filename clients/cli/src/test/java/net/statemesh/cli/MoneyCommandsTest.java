@@ -32,6 +32,7 @@ import net.statemesh.payments.settle.ManualSettlement;
 import net.statemesh.payments.settle.MemoryLedger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ class MoneyCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void aBridgeIsDeployedUsedPausedAndReconfigured() throws IOException {
         DevCommittee committee = new DevCommittee(home, FreePorts.several(DevCommittee.SIZE));
         Json.write(home.resolve("policy"), committee.policy());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class VdfCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void benchShowsEveryBackEndAndWhichOneIsUsed() throws IOException {
         CommandRun run = CommandRun.of(
                 home, Map.of(), List.of(), "vdf", "bench", "--bits", "64", "--seconds", "1", "-o", "json");

@@ -26,6 +26,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,6 +142,7 @@ class RegistryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Basic", "Bearer"})
+    @Tag("slow")
     void loginAnswersTheChallengeOfAPrivateRegistry(String scheme, @TempDir Path folder) throws Exception {
         SSLContext tls = context(keys(folder), true);
         try (FakeRegistry secure = new FakeRegistry(tls);
@@ -170,6 +172,7 @@ class RegistryTest {
     }
 
     @Test
+    @Tag("slow")
     void theClientsCertificateStaysWithTheRegistry(@TempDir Path folder) throws Exception {
         KeyStore keys = keys(folder);
         SSLContext identity = context(keys, true);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.machine.SystemProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class StaticSiteTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void packsPagesAndAServerThatNeedsNoRoot() throws IOException {
         write("index.html", "<h1>hi</h1>");
         write("img/logo.svg", "<svg/>");
@@ -44,6 +46,7 @@ class StaticSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherPageChangesOnlyTheLayerOfThePages() throws IOException {
         write("index.html", "one");
         try (OciImage before = StaticSite.build(folder)) {
@@ -58,6 +61,7 @@ class StaticSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void datesOfPagesStandForTheirContents() throws IOException {
         write("index.html", "x");
         write("same.html", "x");
@@ -84,6 +88,7 @@ class StaticSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void leavesOutHiddenFiles() throws IOException {
         write("index.html", "x");
         write(".env", "PASSWORD=1");
@@ -108,6 +113,7 @@ class StaticSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void linkInsideIsFollowed() throws IOException {
         write("index.html", "x");
         write("assets/a.css", "body{}");

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class WebServerTest {
     Path second;
 
     @Test
+    @Tag("slow")
     void aChangedFileIsSentAnewHoweverLongItIs() throws IOException {
         write("index.html", "open till 18:00");
         write("manual.txt", "a".repeat(5000));

@@ -17,6 +17,7 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class NativeCryptographyTest {
     Path temporary;
 
     @Test
+    @Tag("slow")
     void largeDataUsesNativeCodeExceptForKeys() throws Exception {
         assertThat(providers(NativeCryptography.MIN_BYTES, CLASS_PATH, temporary))
                 .isEqualTo(NATIVE + " " + NATIVE + " SunEC");

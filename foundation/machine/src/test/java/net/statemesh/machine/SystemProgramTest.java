@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import net.statemesh.machine.SystemProgram.Result;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ class SystemProgramTest {
     }
 
     @Test
+    @Tag("slow")
     void whoRunsTooLongIsKilledWithAllThatItStarted() throws Exception {
         Result result = shell("sleep 600 & echo $!; wait").limit(LIMIT).run();
         assertThat(result.late()).isTrue();
@@ -73,6 +75,7 @@ class SystemProgramTest {
     }
 
     @Test
+    @Tag("slow")
     void whoTalksForeverIsKilled() throws Exception {
         Result result = shell("exec yes").limit(LIMIT).keep(4).run();
         assertThat(result.late()).isTrue();

@@ -16,6 +16,7 @@ import net.statemesh.s3.S3Folder.Listed;
 import net.statemesh.s3.ScriptedStore.Response;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -90,6 +91,7 @@ class ListingTest {
 
     @Test
     @Timeout(300)
+    @Tag("slow")
     void storeThatRepeatsAPageForeverFails() {
         store.respond(page(MORE + TOKEN, "db/a"));
 

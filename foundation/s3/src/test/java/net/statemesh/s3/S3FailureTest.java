@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import net.statemesh.s3.ScriptedStore.Response;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class S3FailureTest {
         "AuthorizationHeaderMalformed, the region is wrong; expecting 'us-west-2', which is us-west-2",
         "AuthorizationHeaderMalformed, expected: 20260110/garage/s3/aws4_request, which is garage"
     })
+    @Tag("slow")
     void messageOfTheStoreRefinesTheAdviceButIsNotShown(String code, String message, String advice) throws IOException {
         assertThat(failedRead(ACCESS, ScriptedStore.error(400, code, message)))
                 .hasMessageContaining(advice)

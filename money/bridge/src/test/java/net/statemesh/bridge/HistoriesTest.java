@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs seeded histories. The system property {@code statemesh.bridge.histories} sets their number. */
 @Tag("simulation")
+@Tag("slow")
 class HistoriesTest {
     @Test
     void mintedNeverExceedsLockedAndEveryTransferCompletesOnce() {

@@ -63,6 +63,7 @@ import net.statemesh.mesh.membership.WireGuardKey;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -391,6 +392,7 @@ class EnrollmentTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodIsLimitedWhileAMemberAtTheSameAddressStillRenews() throws Exception {
         Machine member = new Machine();
         NodeAssignment grant = member.enroll("flooded", invite("flooded")).grant();

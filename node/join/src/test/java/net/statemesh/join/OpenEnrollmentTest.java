@@ -63,6 +63,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -385,6 +386,7 @@ class OpenEnrollmentTest {
     }
 
     @Test
+    @Tag("slow")
     void reviewRevokesIdleMachinesButDoesNotCountAnOutageOfTheZone() throws Exception {
         new Machine(1).apply("unfinished");
         new Machine(1).join("gone");

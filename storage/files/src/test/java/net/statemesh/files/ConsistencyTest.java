@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Close-to-open consistency without the kernel. {@link MountTest} runs the same scenario on real mounts. */
 @Tag("property")
+@Tag("slow")
 class ConsistencyTest {
     @TempDir
     Path folder;

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import net.statemesh.objects.declaration.Declaration;
 import net.statemesh.objects.declaration.Status;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,6 +158,7 @@ class FormatTest {
     }
 
     @Test
+    @Tag("slow")
     void folderHasOnlyOneServer() throws IOException {
         try (ObjectServer _ = start()) {
             assertThatThrownBy(this::start).hasMessageContaining("Another server");

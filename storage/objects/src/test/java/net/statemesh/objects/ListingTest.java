@@ -129,6 +129,7 @@ class ListingTest extends ServerTest {
     }
 
     @Test
+    @Tag("slow")
     void pageOfVeryLongKeysEndsEarlyAndLosesNone() {
         List<String> keys = IntStream.range(100, 360)
                 .mapToObj(number -> number + "x".repeat(1021))

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.objects.protocol.ByteRange;
 import net.statemesh.objects.protocol.Hashes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +58,7 @@ class ObjectsTest extends ServerTest {
     }
 
     @Test
+    @Tag("slow")
     void keysAreByteStrings() {
         List<String> keys = List.of(
                 "a//b",

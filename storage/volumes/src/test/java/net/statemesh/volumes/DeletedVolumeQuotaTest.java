@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import net.statemesh.api.SystemNames;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DeletedVolumeQuotaTest extends VolumeFixture {
     @Test
     void deletedVolumeCountsAgainstTheQuotaUntilItIsPurged() throws Exception {

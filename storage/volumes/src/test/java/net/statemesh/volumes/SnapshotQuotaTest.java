@@ -10,9 +10,11 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.storage.head.AttachedVolume;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** It has a zone of its own, because the deleted volumes of other tests would count against the quota. */
+@Tag("slow")
 class SnapshotQuotaTest extends VolumeFixture {
     @Test
     void snapshotsCountAgainstTheStorageQuota() throws Exception {

@@ -31,8 +31,10 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.volumes.backup.S3TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class VolumeControllerTest extends VolumeFixture {
     @Test
     void volumeFromAZoneBackupKeepsTheSnapshotsThatWereTakenSince() throws Exception {

@@ -18,6 +18,7 @@ import net.statemesh.zone.MasterConfig;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -115,6 +116,7 @@ abstract class InstallContract {
     }
 
     @Test
+    @Tag("slow")
     void zoneThatWorkedLeavesTheClusterAsItWas() {
         Dump before = Dump.of(admin).withoutTraces();
         assertThat(install(zone).exitCode()).isZero();
@@ -157,6 +159,7 @@ abstract class InstallContract {
 
     /** As a kubelet does, only more often. */
     @Test
+    @Tag("slow")
     void nodesKeepWhatTheirKubeletsWriteMeanwhile() throws InterruptedException {
         String node = "/api/v1/nodes/" + Contract.uniqueName("busy");
         String conditions = "{status: {conditions: [{type: %s, status: 'True', reason: '%d'}]}}";
@@ -217,6 +220,7 @@ abstract class InstallContract {
     }
 
     @Test
+    @Tag("slow")
     void secondInstallationWritesOnlyWhatIsNew() {
         assertThat(install(zone).exitCode()).isZero();
         Dump first = Dump.of(admin);
@@ -231,6 +235,7 @@ abstract class InstallContract {
     }
 
     @Test
+    @Tag("slow")
     void zoneOfAnotherVersionIsBroughtUpToDate() {
         assertThat(install(zone).exitCode()).isZero();
         Dump wanted = Dump.of(admin).withoutTraces();
@@ -255,6 +260,7 @@ abstract class InstallContract {
     }
 
     @Test
+    @Tag("slow")
     void rehearsalSaysWhatWouldChangeAndChangesNothing() {
         Dump before = Dump.of(admin);
         StateMeshCommand.Result rehearsed = install(zone, "--dry-run");

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import net.statemesh.contract.engine.Answer;
 import net.statemesh.contract.engine.ApiClient;
 import net.statemesh.contract.engine.Engine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lists: pages of one snapshot, selections, and the forms that they come in. */
@@ -75,6 +76,7 @@ abstract class ListContract extends Contract {
     }
 
     @Test
+    @Tag("slow")
     void manyObjectsAreReadInPages() throws InterruptedException {
         createMany();
         List<String> names = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.function.Supplier;
 import net.statemesh.contract.engine.Answer;
 import net.statemesh.contract.engine.Engine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Events, by which StateMesh says what happened, and leases, by which it says who is alive. */
@@ -53,6 +54,7 @@ abstract class RecordContract extends Contract {
 
     /** As Helm's releases do, which are often nearly as large as they may be. */
     @Test
+    @Tag("slow")
     void secretHoldsAMebibyteOfWhatItStandsFor() {
         String secrets = in(namespace, "secrets");
         String secret = "{metadata: {name: s}, data: {x: %s}}";

@@ -14,6 +14,7 @@ import net.statemesh.contract.engine.Answer;
 import net.statemesh.contract.engine.ApiClient;
 import net.statemesh.contract.engine.Engine;
 import net.statemesh.contract.engine.WatchEvents;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches: every change once, in order, from exactly the revision that was asked for; else a clear 410. */
@@ -118,6 +119,7 @@ abstract class WatchContract extends Contract {
 
     /** Who watches a little of what changes learns by bookmarks how far it has come. */
     @Test
+    @Tag("slow")
     void bookmarkTellsOfRevisionsThatTheSelectionPassedOver() throws IOException {
         String from = admin.get(maps).resourceVersion();
         String query =
@@ -213,6 +215,7 @@ abstract class WatchContract extends Contract {
 
     /** Whoever does not read must not hold up those who write, and must not lose an event without being told. */
     @Test
+    @Tag("slow")
     void slowWatcherHoldsUpNobodyAndMissesNothingUnnoticed() throws IOException {
         String from = admin.get(maps).resourceVersion();
         createMap("busy");

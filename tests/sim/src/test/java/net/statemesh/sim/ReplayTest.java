@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Java orders some collections anew in each process, and whoever repeats a seed does so in another one. */
 @Tag("simulation")
+@Tag("slow")
 class ReplayTest {
     @Test
     void seedDoesTheSameInAnotherProcessStepByStep() throws IOException {

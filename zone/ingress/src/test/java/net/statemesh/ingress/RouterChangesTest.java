@@ -21,11 +21,13 @@ import net.statemesh.identity.PemFiles;
 import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 import net.statemesh.simulator.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that are under way while everything about their route changes. */
+@Tag("slow")
 class RouterChangesTest {
     private static final int CHANGES = Seeds.count(10_000);
     private static final int CHANGES_A_CERTIFICATE = 50;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +201,7 @@ class RouterHttp2AttackTest {
                 "host|other.example",
                 "''|z"
             })
+    @Tag("slow")
     void smuggledHeadersNeverReachAReplica(String name, String value) throws IOException {
         client.headers(1, true, RawHttp2.request("GET", "/", bytes(name), bytes(value)));
 

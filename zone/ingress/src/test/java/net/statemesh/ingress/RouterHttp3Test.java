@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ class RouterHttp3Test {
     }
 
     @RepeatedTest(8)
+    @Tag("slow")
     void bodiesLargerThanEveryWindowPassBothWays() throws Exception {
         String large = "0123456789".repeat(300_000);
 

@@ -13,6 +13,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RulesJson;
 import net.statemesh.ingress.limit.ClientRates;
 import net.statemesh.ingress.route.Handling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -114,6 +115,7 @@ class RouterLimitsTest extends RoutedTest {
     }
 
     @Test
+    @Tag("slow")
     void addressThatConnectsWithoutEndIsCutOffAlone() throws IOException {
         fixture.route(replica());
         for (int i = 0; i < ClientRates.CONNECTIONS.burst(); i++) {

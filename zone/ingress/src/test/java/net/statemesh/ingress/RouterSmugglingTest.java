@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class RouterSmugglingTest {
                 "3\r\nabc\r\n0\r\nContent-Length: 5\r\n\r\n",
                 "3\r\nabc\r\n0\n\n"
             })
+    @Tag("slow")
     void chunkThatIsMalformedCutsTheRequest(String chunks) {
         RawClient client = fixture.connect()
                 .send("POST / HTTP/1.1\r\nHost: " + RouterFixture.SHOP + "\r\nTransfer-Encoding: chunked\r\n\r\n"

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class RouterStreamingTest extends RoutedTest {
 
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
+    @Tag("slow")
     void largeAnswerIsHeldBackUntilTheClientReads(HttpClient.Version version) throws Exception {
         fixture.route(fixture.backend(connection -> {
                     connection.readHead();

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Endpoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deadlines, driven by the test's clock. */
@@ -32,6 +33,7 @@ class RouterTimeTest extends RoutedTest {
     }
 
     @Test
+    @Tag("slow")
     void connectionThatWasJustMadeIsAnsweredWhileTheRouterCloses() {
         fixture.route(fixture.backend(Backend.answering("x")).port());
         RawClient used = fixture.connect();

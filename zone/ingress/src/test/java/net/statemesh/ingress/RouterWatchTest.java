@@ -53,6 +53,7 @@ import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,6 +152,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void routerThatCannotListSuspensionsAddsNoProject() throws Exception {
         deploy();
         declareSuspensions();
@@ -173,6 +175,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void routerFollowsReplicasThroughoutAnUpgradeOfItsRoles() throws Exception {
         deploy();
         LiveRoutes live = new LiveRoutes();
@@ -225,6 +228,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void applicationIsServedWhenItsReplicaIsReady() {
         deploy();
         makePod("shop-1", false);
@@ -262,6 +266,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void routerServesOnWhileTheApiIsAway() throws Exception {
         deploy();
         makePod("shop-1", true);
@@ -282,6 +287,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void ingressIsServedUntilItsNodeDiesAndAlsoFromSavedRoutes() throws Exception {
         deployChart();
         awaitStatus(200);
@@ -314,6 +320,7 @@ class RouterWatchTest {
     }
 
     @Test
+    @Tag("slow")
     void routerThatMayNotListIngressesForgetsThemAndServesApplications() {
         deployChart();
         awaitStatus(200);

@@ -20,12 +20,14 @@ import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.plan.replacement.Turns;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Half of the nodes die at once; what is made in place of their replicas does not become ready, so that no turn ends early. */
 @Timeout(180)
+@Tag("slow")
 class MassOutageTest {
     private static final String PROJECT = "team";
     private static final Set<String> DEAD = Set.of("node-1", "node-2");

@@ -12,9 +12,11 @@ import java.util.Set;
 import net.statemesh.api.Condition;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Phase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Masters, replicas and nodes that go away; every test has a project of its own. */
+@Tag("slow")
 class MasterDeathTest extends MasterFixture {
     @Test
     void masterKilledInTheMiddleOfAnUpdateIsContinuedByTheNext() {

@@ -19,6 +19,7 @@ import net.statemesh.zone.plan.certificate.DomainClaim;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,6 +185,7 @@ class MasterDomainsTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void dnsOutageNeitherRevokesNorGrantsADomain() throws IOException {
         dns.publish(name + " CNAME " + projectHost(project));
         check(project, "");
@@ -207,6 +209,7 @@ class MasterDomainsTest extends MasterFixture {
             project recreated,     application,      record is stale
             project recreated,     project,          record is stale
             """)
+    @Tag("slow")
     void leftoverRecordProvesADomainOnlyForWhatItNamed(String change, String target, String outcome)
             throws IOException {
         String host = deploy(project);

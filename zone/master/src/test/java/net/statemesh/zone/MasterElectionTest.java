@@ -36,9 +36,11 @@ import net.statemesh.zone.scheduler.PodRequest;
 import net.statemesh.zone.scheduler.SchedulingCore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A master whose chain is played. The later a node's name, the taller its tower. */
+@Tag("slow")
 class MasterElectionTest extends MasterFixture {
     private long epoch;
 

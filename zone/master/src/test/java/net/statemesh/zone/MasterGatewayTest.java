@@ -18,6 +18,7 @@ import net.statemesh.api.route.BackendTls;
 import net.statemesh.zone.plan.gateway.GatewayApi;
 import net.statemesh.zone.plan.gateway.RoutePlanFixture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Gateway API over a real API server, whose definitions come after the master has started. */
@@ -57,6 +58,7 @@ class MasterGatewayTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void routeIsServedFromItsMakingToItsEnd() {
         api.apply(ROUTE, "shop", TO_SHOP);
         assertThat(api.awaitVerdict(ROUTE, "shop", "served at"))
@@ -90,6 +92,7 @@ class MasterGatewayTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void routeStaysClosedUntilTheGatewaysCaBundleExists() {
         api.apply(
                 GatewayApi.GATEWAY,
@@ -181,6 +184,7 @@ class MasterGatewayTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void applicationOnTheHostClosesTheRoutesPathsUntilItsIngressExists() {
         HasMetadata quota = limitIngresses(0);
         applyRestrictedRoute("");

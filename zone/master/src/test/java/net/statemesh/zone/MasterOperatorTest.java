@@ -22,9 +22,11 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.drain.RefusalController;
 import net.statemesh.zone.event.EventRecorder;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The settings that operators publish on their nodes' Leases. */
+@Tag("slow")
 class MasterOperatorTest extends MasterFixture {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 

@@ -12,9 +12,11 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.project.Project;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test writes the budget, as billing does. */
+@Tag("slow")
 class MasterSpendLimitTest extends MasterFixture {
     @Test
     void additionalReplicasWaitWhileTheOthersAreReplacedAndUpdated() {

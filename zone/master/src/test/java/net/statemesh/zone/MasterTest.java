@@ -21,6 +21,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReplicaStatus;
 import net.statemesh.api.application.UpdateStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The master as a client of a real API server; every test has a project of its own. */
@@ -42,6 +43,7 @@ class MasterTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void rollingUpdateNeverHasFewerReadyReplicasThanWanted() {
         zone.deploy(project, "shop", web("shop:1").replicas(3).build());
         String first = awaitPhase("shop", Phase.SERVING).getStatus().revision();
@@ -100,6 +102,7 @@ class MasterTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void portThatNobodyListensOnIsReported() {
         zone.deploy(project, "shop", web("deaf:1").build());
         assertThat(awaitServingReason("shop", Reason.PORT_NOT_LISTENING).message())
@@ -129,6 +132,7 @@ class MasterTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void scalingStoppingAndStartingChangeOnlyTheNumberOfReplicas() {
         zone.deploy(project, "shop", web("shop:1").build());
         awaitPhase("shop", Phase.SERVING);

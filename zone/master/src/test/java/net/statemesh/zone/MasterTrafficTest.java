@@ -25,6 +25,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.ingress.IngressClasses;
 import net.statemesh.api.ingress.IngressNames;
 import net.statemesh.api.traffic.TrafficReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Autoscaling and Ingresses over a real API server; the router is played. */
@@ -64,6 +65,7 @@ class MasterTrafficTest extends MasterFixture {
 
     /** An apply set the count back in kubernetes/kubernetes#25238. */
     @Test
+    @Tag("slow")
     void countFollowsRequestsAndOutlivesDeployMasterAndStop() {
         zone.deploy(project, "shop", scaled("web:1"));
         report(Map.of(project + "/shop", 28.0));
@@ -96,6 +98,7 @@ class MasterTrafficTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void requestWakesAndSoDoesADeploy() {
         zone.deploy(project, "shop", scaled("web:1"));
         putToSleep();
@@ -212,6 +215,7 @@ class MasterTrafficTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void hostStaysWithTheProjectThatHoldsItWhoeverIsOlder() {
         String host = "held" + SUFFIX;
         zone.deploy(project, "older", web("web:1").build());

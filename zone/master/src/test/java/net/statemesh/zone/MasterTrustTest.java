@@ -22,9 +22,11 @@ import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.drain.RefusalController;
 import net.statemesh.zone.event.EventRecorder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each test starts with one replica on the only measured node, in a zone without a vouched node. */
+@Tag("slow")
 class MasterTrustTest extends MasterFixture {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 

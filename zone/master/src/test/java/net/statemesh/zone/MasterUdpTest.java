@@ -19,6 +19,7 @@ import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.plan.application.UdpPortUse;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A zone with one UDP port and one TCP port. */
@@ -112,6 +113,7 @@ class MasterUdpTest extends MasterFixture {
     }
 
     @Test
+    @Tag("slow")
     void portThatWasGivenUpIsKeptFromOtherProjectsAlsoByTheNextMaster() {
         open(20_000);
         String other = project + "-other";

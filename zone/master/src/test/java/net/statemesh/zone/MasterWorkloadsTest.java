@@ -25,9 +25,11 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.history.History;
 import net.statemesh.api.history.HistoryEntry;
 import net.statemesh.api.node.NodeUse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kubernetes' workloads over the real API server, with the rights of a master alone. */
+@Tag("slow")
 class MasterWorkloadsTest extends MasterFixture {
     private static final String PODS =
             "selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: main, image: 'v1'}]}}";

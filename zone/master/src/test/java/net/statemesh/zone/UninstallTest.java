@@ -11,9 +11,11 @@ import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.zone.exact.ExactFinalizers;
 import net.statemesh.zone.install.ZoneUninstaller;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class UninstallTest {
     private static final String OTHER = "example.net/archive";
 

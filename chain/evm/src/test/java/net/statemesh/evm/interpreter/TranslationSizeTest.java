@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody can write a contract whose translation is much longer than an honest one's: a search for the worst finds nothing over the budget. */
 @Tag("property")
+@Tag("slow")
 class TranslationSizeTest {
     private static final long SEED = Long.getLong("seed", 20_261_224);
     private static final int CLIMBS = Integer.getInteger("climbs", 8);

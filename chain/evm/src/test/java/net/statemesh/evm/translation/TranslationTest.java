@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody can tell from a result whether a node has translated a contract. */
 @Tag("property")
+@Tag("slow")
 class TranslationTest {
     private static final long SEED = Long.getLong("seed", 20_261_224);
     private static final int PROGRAMS = Integer.getInteger("programs", 2_000);

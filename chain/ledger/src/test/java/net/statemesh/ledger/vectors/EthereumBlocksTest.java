@@ -42,6 +42,7 @@ import org.tukaani.xz.XZInputStream;
 
 /** Chains of ethereum/tests: whole headers, and the way back to the first state. */
 @Tag("conformance")
+@Tag("slow")
 class EthereumBlocksTest {
     private static final Path FILE =
             Path.of(System.getProperty("statemesh.vectors"), "chain", "blocks", "cancun.jsonl.xz");

@@ -30,11 +30,13 @@ import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.vdf.Backend;
 import net.statemesh.vdf.Evaluation;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A validator alone in virtual time, whose blocks are so small that a judgement needs several. */
+@Tag("slow")
 class TowerDutiesTest {
     private static final Address TOWERS = SystemContracts.TIME_TOWERS.address();
     private static final String ZONE = "eu-1";

@@ -28,6 +28,7 @@ import net.statemesh.evm.type.Word;
 import net.statemesh.lachesis.EventId;
 import net.statemesh.machine.Parts;
 import net.statemesh.validator.core.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class PeerNetworkTest {
     };
 
     @Test
+    @Tag("slow")
     void nodeTakesAsManyCallersAsItOffersAndBeyondThemOnlyConfiguredOnes() throws Exception {
         try (Parts parts = new Parts()) {
             String friend = NodeKey.in(folder.resolve("caller-" + FRIEND)).id();

@@ -17,6 +17,7 @@ import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.ledger.block.SignedTransaction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What cannot run must not keep anything else from running. */
@@ -129,6 +130,7 @@ class StuckTransactionsTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherNodeTakesAllThatItIsToldOfInMessagesOfLimitedSize() throws Exception {
         TransactionPool follower = new TransactionPool(PoolLimits.DEFAULT, RICH);
         TransactionPool validator = new TransactionPool(PoolLimits.DEFAULT, RICH);

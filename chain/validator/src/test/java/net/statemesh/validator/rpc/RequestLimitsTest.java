@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests that are too much, or none at all: each gets an error that says what is accepted. */
@@ -105,6 +106,7 @@ class RequestLimitsTest {
 
     /** Cheap questions have their answers while calls keep all threads for such work busy. */
     @Test
+    @Tag("slow")
     void cheapQuestionsDoNotWaitForCostlyOnes() throws Exception {
         SmallChain chain = new SmallChain(Programs.all());
         Map<String, String> loop = Map.of("to", Programs.LOOPS.toString(), "gas", "0xffffffffffff");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Traces, where users of other nodes have reported mistakes; each test names the report. */
@@ -93,6 +94,7 @@ class TraceAnswersTest {
     }
 
     @Test
+    @Tag("slow")
     void traceThatWouldFillTheMemoryIsAnErrorThatNamesTheLimit() throws Exception {
         Map<String, Object> loop = Map.of("to", Programs.LOOPS.toString(), "gas", "0x1000000");
         assertThat(chain.ask("debug_traceCall", loop, "latest", Map.of("enableMemory", true))

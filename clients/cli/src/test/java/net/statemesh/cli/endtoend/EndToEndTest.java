@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import net.statemesh.api.run.Run;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Command lines against a real API server and master. */
@@ -44,6 +45,7 @@ class EndToEndTest extends EndToEndFixture {
     }
 
     @Test
+    @Tag("slow")
     void deployWaitsUntilTheRouterLeadsToTheApplication() {
         // The timeout also limits the rollout, so the replica has to be ready beforehand.
         run("apps", "deploy", "unrouted", "--image", "ok:1", "--port", "8080", "--no-wait");
@@ -333,6 +335,7 @@ class EndToEndTest extends EndToEndFixture {
     }
 
     @Test
+    @Tag("slow")
     void everyDocumentIsJson() throws IOException {
         deploy("documented", "ok:1");
         for (List<String> words : List.of(

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ManifestDeployTest extends EndToEndFixture {
@@ -159,6 +160,7 @@ class ManifestDeployTest extends EndToEndFixture {
     }
 
     @Test
+    @Tag("slow")
     void podsThatDoNotComeUpSayWhy() throws IOException {
         Run gone = apply(POD.formatted("gone", "gone:1"));
         assertThat(gone.code()).isEqualTo(2);

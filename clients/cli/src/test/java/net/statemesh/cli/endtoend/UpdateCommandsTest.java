@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
 import net.statemesh.api.run.Run;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Releases, rollbacks and drained nodes by the command lines that their owners type. */
@@ -60,6 +61,7 @@ class UpdateCommandsTest extends EndToEndFixture {
     }
 
     @Test
+    @Tag("slow")
     void drainedNodeIsLeftAndFilledAgainOnlyAfterUncordon() throws IOException {
         // A replica with a port stays for its drain period, so the command lists it before it is gone.
         Run deployed = run("apps", "deploy", "moved", "--image", "ok:1", "--port", "8080");

@@ -31,6 +31,7 @@ import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.machine.AtomicFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class UserCommandsTest extends EndToEndFixture {
     Path laptop;
 
     @Test
+    @Tag("slow")
     void ownerLogsInAndWorksInTheirOwnProjectsOnly() throws IOException {
         String credentials = add("alice", "shop", "wiki");
         ok(run("projects", "create", "private", "--owner", "carol"));

@@ -24,11 +24,13 @@ import net.statemesh.api.volume.VolumeNames;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What happens to each disk when a machine is restored, deleted, and created again under the same name. */
+@Tag("slow")
 class VmDisksTest extends EndToEndFixture {
     private static final AtomicInteger MACHINES = new AtomicInteger();
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);

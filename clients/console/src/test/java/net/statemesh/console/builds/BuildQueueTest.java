@@ -11,11 +11,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import net.statemesh.api.source.BuildStatus.Phase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BuildQueueTest {
     /** Three console services act on old views, while users push and cancel and attempts are lost. */
     @Test
+    @Tag("slow")
     void buildsOfASourceNeverOverlapAndTheLastOneFetchesTheLastPush() {
         for (int seed = 0; seed < 300; seed++) {
             new Simulation(seed).run();

@@ -45,6 +45,7 @@ import net.statemesh.console.TestConsole;
 import net.statemesh.console.http.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -103,6 +104,7 @@ class BuildRunnerTest {
     }
 
     @Test
+    @Tag("slow")
     void quickPushesEndAtTheNewestCommitAndARepeatedOneDeploysNothing() throws InterruptedException {
         running();
         for (int commit = 2; commit <= 5; commit++) {
@@ -131,6 +133,7 @@ class BuildRunnerTest {
     }
 
     @Test
+    @Tag("slow")
     void pushChangesOnlyTheImageAndAFailureNothing() throws InterruptedException {
         finish(running(), Phase.SUCCEEDED);
         head = 2;

@@ -16,6 +16,7 @@ import net.statemesh.cli.template.TemplateCatalog;
 import net.statemesh.cli.template.TemplateInstance;
 import net.statemesh.console.TestBrowser;
 import net.statemesh.console.TestConsole;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SettingsAndTemplatesTest {
@@ -37,6 +38,7 @@ class SettingsAndTemplatesTest {
     private final String base = "/api/projects/" + project;
 
     @Test
+    @Tag("slow")
     void instancesHaveTheirOwnSecretsAndKeepThem() {
         TemplateCatalog catalog = new TemplateCatalog(admin);
         catalog.add(Template.parse("notes", NOTES));

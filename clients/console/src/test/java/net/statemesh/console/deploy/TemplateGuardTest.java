@@ -35,6 +35,7 @@ import net.statemesh.console.TestConsole;
 import net.statemesh.machine.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A deploy of a template gives existing data neither new secrets nor other images. */
@@ -185,6 +186,7 @@ class TemplateGuardTest {
     }
 
     @Test
+    @Tag("slow")
     void deletedApplicationKeepsItsVersionWhileTheVolumesExist() {
         deployWithVolume();
         deploy(Map.of("name", "team", "image", "wiki:2"));
@@ -218,6 +220,7 @@ class TemplateGuardTest {
     }
 
     @Test
+    @Tag("slow")
     void secretOfAnEarlierReleaseWorksButVouchesForNoImage() {
         deployWithVolume();
         delete("team");

@@ -17,6 +17,7 @@ import net.statemesh.client.SignedText;
 import net.statemesh.console.TestBrowser;
 import net.statemesh.console.TestConsole;
 import net.statemesh.evm.crypto.SigningKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class InvitationsTest {
@@ -130,6 +131,7 @@ class InvitationsTest {
     }
 
     @Test
+    @Tag("slow")
     void invitationsAreLimited() {
         for (int i = 0; i < Invitations.MAX_PER_PROJECT; i++) {
             invite(owner);

@@ -58,10 +58,12 @@ import net.statemesh.metering.zone.RouterMeter;
 import net.statemesh.metering.zone.ZoneObserver;
 import net.statemesh.metering.zone.ZoneQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node, a master, a router and the collector with a real API server, each with only its own permissions. */
+@Tag("slow")
 class PipelineTest {
     private static final SigningKey KEY = SigningKey.ofText("1".repeat(64));
     private static final String OBJECTS = """

@@ -33,6 +33,7 @@ import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Rpc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class PoolSettlementTest {
     }
 
     @Test
+    @Tag("slow")
     void manyWalletsAreChargedInBatches() {
         List<Address> wallets = IntStream.rangeClosed(0, PoolSettler.CHARGES_PER_TRANSACTION)
                 .mapToObj(index -> {

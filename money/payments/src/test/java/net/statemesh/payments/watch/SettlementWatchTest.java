@@ -27,6 +27,7 @@ import net.statemesh.payments.tree.Leaves;
 import net.statemesh.payments.tree.Leaves.Kind;
 import net.statemesh.payments.tree.Leaves.Leaf;
 import net.statemesh.payments.watch.Alert.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class SettlementWatchTest implements WatchedZone {
     /** The watcher restarts every hour. */
     @ParameterizedTest
     @CsvSource({"0, 2", "12, 3", "24, 26"})
+    @Tag("slow")
     void noMoreThanADayOfEarningsIsEverUnclaimed(int heldHours, int claims) {
         for (int hour = 1; hour <= 50; hour++) {
             zone.ledger.add(new PoolLedger.Totals(OPERATOR.address(), 0, 0, 0, hour <= heldHours ? 100 : 0));

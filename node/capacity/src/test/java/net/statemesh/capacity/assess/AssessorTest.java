@@ -45,6 +45,7 @@ import net.statemesh.machine.Parts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,6 +169,7 @@ class AssessorTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeThatRefusesThePodsFails() {
         status = new PodStatusBuilder()
                 .withPhase("Failed")
@@ -202,6 +204,7 @@ class AssessorTest {
     /** The clock stands still, so a round that waits for the pod would never end. */
     @Test
     @Timeout(60)
+    @Tag("slow")
     void roundDoesNotWaitForANodeThatHasGoneDown() {
         status = new PodStatusBuilder().withPhase("Pending").build();
         turn();
@@ -260,6 +263,7 @@ class AssessorTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeWithSilentPodsFailsAlthoughItPassesChallenges() {
         zone.responses = new PodResponses(0, 1, 0);
         challenge(8);

@@ -18,6 +18,7 @@ import net.statemesh.api.node.OpenTerms;
 import net.statemesh.api.price.Holdback;
 import net.statemesh.api.price.Holdback.Conduct;
 import net.statemesh.api.price.HoldbackTerms;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulates two weeks of 1,000 operators with the real judge, challenge times and holdback. The model favors the cheats:
  * customers buy every granted core at one price, whatever its tier and reputation. Measurements are modeled.
  */
+@Tag("slow")
 class OperatorsSimulationTest {
     private static final int OPERATORS = 1000;
     private static final int HOURS = 14 * 24;

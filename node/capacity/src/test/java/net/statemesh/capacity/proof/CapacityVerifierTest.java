@@ -23,6 +23,7 @@ import net.statemesh.vdf.Discriminant;
 import net.statemesh.vdf.Evaluation;
 import net.statemesh.vdf.Form;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class CapacityVerifierTest {
     }
 
     @Test
+    @Tag("slow")
     void honestProverProvesEachResourceAloneAndAllTogether() throws Exception {
         List<Capacity> asked = List.of(
                 CPU, MEMORY, new Capacity(0, 0, 0, 1_000_000), new Capacity(2500, 160 * MIB, 12 * MIB, 5_000_000));

@@ -9,12 +9,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class SystemCommandTest {
     @Test
+    @Tag("slow")
     void commandThatHangsIsEnded() {
         assertThatThrownBy(() -> SystemCommand.run(NodeErrors.STATE, List.of("sleep", "600")))
                 .isInstanceOf(StateMeshException.class)

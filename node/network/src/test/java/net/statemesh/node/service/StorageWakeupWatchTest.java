@@ -30,11 +30,13 @@ import net.statemesh.machine.Parts;
 import net.statemesh.node.kube.KubernetesApi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class StorageWakeupWatchTest {
     private static final Duration VALID = Duration.ofDays(1);
 

@@ -28,6 +28,7 @@ import net.statemesh.zone.install.StorageSettings;
 import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneManifests;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,7 @@ class HelmChartTest {
         "dnsPort,53,needs nameServers",
         "acme,https://ca.example,needs dnsPort"
     })
+    @Tag("slow")
     void publicSettingsThatAMasterWouldRefuseAreNotInstalled(String key, String value, String problem) {
         TemplateCommand command = template()
                 .set("name", "x")

@@ -32,10 +32,12 @@ import net.statemesh.node.kube.KubernetesApi;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The zone's API server as the master starts it, on loopback. */
+@Tag("slow")
 class MasterProgramTest {
 
     @TempDir

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.Main;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ChainGenesisCommandTest {
     private static final String OPTIONS = "--name example --chain-id 47011 --governor @1 --validator @1:@2:1000 ";
 

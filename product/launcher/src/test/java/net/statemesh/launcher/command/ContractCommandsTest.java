@@ -49,6 +49,7 @@ import net.statemesh.validator.genesis.NetworkFile;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,6 +142,7 @@ class ContractCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeIsAdmittedByTheCommandThatItsErrorNamesAndEarnsForAnotherKey() {
         String owner = fundedAccount("owner");
         Operator node = new Operator(new TowerConfig(folder.resolve("box"), List.of(rpc), "eu-1", "box", null));

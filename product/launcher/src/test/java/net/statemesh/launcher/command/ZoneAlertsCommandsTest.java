@@ -49,6 +49,7 @@ import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class ZoneAlertsCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void setWaitsForEveryMachineAndNamesThoseThatFail() throws IOException {
         ReceiverStore store = new ReceiverStore(startApi());
         assertThat(run("show", "")).contains("only a zone with control machines");

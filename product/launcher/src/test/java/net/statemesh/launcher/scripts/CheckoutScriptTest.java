@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class CheckoutScriptTest {
     }
 
     @Test
+    @Tag("slow")
     void changeInAnyModuleOfTheProductPackagesItAgain() throws Exception {
         assertThat(modules()).contains(Path.of("chain/validator"), Path.of("chain/contracts"), Path.of("zone/master"));
         for (Path module : modules()) {

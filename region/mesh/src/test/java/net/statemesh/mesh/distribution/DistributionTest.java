@@ -31,6 +31,7 @@ import net.statemesh.mesh.membership.ZoneKey;
 import net.statemesh.mesh.state.Keyring;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class DistributionTest {
     }
 
     @Test
+    @Tag("slow")
     void staleServerDoesNotUndoAChange() throws IOException {
         MembershipServer stale = serve(new MembershipStore(zone.current()));
         awaitConnected(follow(server, zoneKey));

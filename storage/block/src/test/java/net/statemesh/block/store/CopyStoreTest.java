@@ -182,6 +182,7 @@ class CopyStoreTest {
 
     @Test
     @Tag("property")
+    @Tag("slow")
     void allViewsMatchAModelAndRemovedSnapshotsFreeTheirSpace() {
         for (int seed = 1; seed <= 40; seed++) {
             disk = new MemoryDisk();

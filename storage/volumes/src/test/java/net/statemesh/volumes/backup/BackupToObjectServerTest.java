@@ -11,10 +11,12 @@ import java.util.List;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.objects.ObjectServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups to StateMesh's own S3 server. */
+@Tag("slow")
 class BackupToObjectServerTest {
     private static final BackupAccess ACCESS =
             new BackupAccess("us-east-1", "writer", "secret-key", "words", "", "", false);

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.Properties;
 import net.statemesh.api.volume.VolumeSpec;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RepositoryTest {
@@ -43,6 +44,7 @@ class RepositoryTest {
     }
 
     @Test
+    @Tag("slow")
     void folderWithoutMarksIsRestoredWithItsPassphraseAloneAndIsNotChanged() throws Exception {
         load("format-1.properties");
 
@@ -84,6 +86,7 @@ class RepositoryTest {
 
     /** longhorn/longhorn#1212: one corrupt metadata object broke the list of backups. */
     @Test
+    @Tag("slow")
     void losingTheLabelOrAnIndexLosesNothing() throws Exception {
         String name = backUp(open("words", true), "ab", "2026-12-26T00:00:00Z");
         byte[] label = store.objects.put("statemesh.json", "{\"format\":1".getBytes(StandardCharsets.UTF_8));

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import net.statemesh.cli.Environment;
 import net.statemesh.launcher.Main;
@@ -26,6 +28,12 @@ final class CommandCheck {
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z][A-Z0-9_:/.=-]*|.*[$…].*");
 
     private static final List<String> ELLIPSES = List.of("…", "...");
+
+    private static final Set<String> COMMANDS =
+            parser(List.of()).getSubcommands().keySet();
+
+    /** Building a parser takes milliseconds, and the manual has thousands of pieces of inline code. */
+    private static final Map<String, Set<String>> VERBS = new ConcurrentHashMap<>();
 
     private CommandCheck() {}
 
@@ -57,11 +65,18 @@ final class CommandCheck {
 
     /** Whether the words begin with a command group and one of its subcommands, such as {@code apps deploy}. */
     static boolean namesSubcommand(List<String> words) {
-        if (words.size() < 2) {
-            return false;
-        }
-        CommandLine group = parser(words.subList(0, 1)).getSubcommands().get(words.getFirst());
-        return group != null && group.getSubcommands().containsKey(words.get(1));
+        return words.size() >= 2
+                && COMMANDS.contains(words.getFirst())
+                && VERBS.computeIfAbsent(words.getFirst(), CommandCheck::verbsOf)
+                        .contains(words.get(1));
+    }
+
+    private static Set<String> verbsOf(String group) {
+        return parser(List.of(group))
+                .getSubcommands()
+                .get(group)
+                .getSubcommands()
+                .keySet();
     }
 
     private static Optional<String> problem(List<String> arguments, boolean complete) {

@@ -12,12 +12,14 @@ import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.storage.catalog.Question;
 import net.statemesh.storage.catalog.Voter;
 import net.statemesh.storage.head.VolumeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines come and go, and get other addresses (piraeusdatastore/piraeus-operator#867: nodes stayed offline then). */
 @Timeout(400)
+@Tag("slow")
 class ChangingVotersTest {
     private static void change(LoopbackZone zone, List<Voter> voters, List<Voter> next) {
         zone.publish(voters, next);

@@ -13,12 +13,14 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import net.statemesh.machine.SystemProgram;
 import net.statemesh.storage.head.VolumeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A zone of its own: it loses its voters' folders. */
 @Timeout(300)
+@Tag("slow")
 class LostCatalogTest {
     private static void restart(LoopbackZone zone, String from, String to, int... moved) throws IOException {
         IntStream.rangeClosed(1, 3).forEach(zone::stop);

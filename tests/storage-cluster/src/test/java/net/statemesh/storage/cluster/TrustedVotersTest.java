@@ -30,12 +30,14 @@ import net.statemesh.storage.head.VolumeKey;
 import net.statemesh.storage.mount.NodeMachine;
 import net.statemesh.storage.wire.Credentials;
 import net.statemesh.storage.wire.Transport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes, and a control machine at the fourth address that alone keeps the catalog. */
 @Timeout(400)
+@Tag("slow")
 class TrustedVotersTest {
     private static final String CONTROL = Voter.onControlMachine("a");
     private static final byte[] DATA = "0123456789abcdef".repeat(256).getBytes(StandardCharsets.US_ASCII);

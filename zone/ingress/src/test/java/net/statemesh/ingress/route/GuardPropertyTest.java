@@ -97,6 +97,7 @@ class GuardPropertyTest {
             CustomDomain.class);
 
     @Test
+    @Tag("slow")
     void guardedResourceIsNeverServedThroughAnOpenRoute() {
         int attempts = 0;
         for (int zone = 0; zone < ZONES; zone++) {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import net.statemesh.kube.embedded.TestZone.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class BoundsTest {
                 "'hard':{'cpu':'-1'} | greater than or equal to 0",
                 "'hard':{'secrets':'1'},'scopes':['Terminating'] | unsupported scope"
             })
+    @Tag("slow")
     void quotaThatCouldNotBeHeldIsRefused(String spec, String why) {
         assertThat(zone.create(
                                 "/api/v1/namespaces/default/resourcequotas",

@@ -14,10 +14,12 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import net.statemesh.simulator.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 at random moments under writing clients: no acknowledged write lost, none half there. */
+@Tag("slow")
 class DurabilityTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int ROUNDS = Integer.getInteger("statemesh.durability.rounds", Seeds.count(5));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a server whose store cannot grow any more, and then can again. */
+@Tag("slow")
 class FullDiskTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int OBJECT_BYTES = 200_000;

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More settings than the server has memory, as Helm's releases and dashboards are: written, listed and watched. */
+@Tag("slow")
 class LargeSettingsTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int COUNT = 60;

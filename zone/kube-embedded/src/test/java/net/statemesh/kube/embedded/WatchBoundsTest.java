@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watches that are too slow or too late. */
+@Tag("slow")
 class WatchBoundsTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int BIG_BYTES = 15_000;

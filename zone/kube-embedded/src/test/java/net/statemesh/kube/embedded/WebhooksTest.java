@@ -25,6 +25,7 @@ import net.statemesh.machine.Parts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,6 +279,7 @@ class WebhooksTest {
 
     /** More requests wait for the webhook than the server works on at once. */
     @Test
+    @Tag("slow")
     void zoneGoesOnWhileAWebhookHangsOnEverything() throws IOException {
         zone.user("node", "system:node:n1", "system:nodes");
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();

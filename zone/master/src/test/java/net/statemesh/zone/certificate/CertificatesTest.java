@@ -41,12 +41,14 @@ import net.statemesh.identity.Usage;
 import net.statemesh.zone.TestZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewal windows (RFC 9773), profiles and rate limits. Debian's Pebble supports none of them, so the test runs a fake CA that rejects every order. */
 @Timeout(120)
+@Tag("slow")
 class CertificatesTest {
     private static final String SHOP = "shop.example";
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -29,11 +29,13 @@ import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.node.NodeStatusWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
+@Tag("slow")
 class HealthControllerTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 

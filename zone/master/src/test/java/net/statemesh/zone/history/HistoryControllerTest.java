@@ -26,12 +26,14 @@ import net.statemesh.zone.plan.history.Chronicle;
 import net.statemesh.zone.plan.history.Subject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over a real API server. */
 @Timeout(120)
+@Tag("slow")
 class HistoryControllerTest {
     private static final String PROJECT = "default";
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -34,11 +34,13 @@ import net.statemesh.zone.install.ZoneManifests;
 import net.statemesh.zone.plan.node.LeaseWatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class NodeControllerTest {
     private final AtomicLong nanos = new AtomicLong();
     private final List<String> told = Collections.synchronizedList(new ArrayList<>());

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.statemesh.zone.TestZone;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class PodGroupsTest {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     @Test
+    @Tag("slow")
     void slicesFollowPodsAndLeftoversAreRemoved(@TempDir Path folder) {
         try (TestZone zone = TestZone.start(folder)) {
             // The embedded API server of release 5662684c named its slices like this.

@@ -73,6 +73,7 @@ class SchedulerSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void sameSeedSameSteps() {
         for (long seed = 0; seed < 20; seed++) {
             Churn one = new Churn(seed, step -> {});

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.object.Meta;
 import net.statemesh.kube.embedded.status.ApiException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class LargeObjectsTest {
     }
 
     @Test
+    @Tag("slow")
     void versionThatIsForgottenIsRefusedAsTooOld() throws Exception {
         try (ObjectStore store = ObjectStore.open(folder)) {
             StoredObject first = done(store, Write.create(KEY, tree("first")));
@@ -85,6 +87,7 @@ class LargeObjectsTest {
     }
 
     @Test
+    @Tag("slow")
     void fileThatIsMostlyEmptyGivesItsRoomBack() throws Exception {
         Path file = folder.resolve("objects.sqlite");
         try (ObjectStore store = ObjectStore.open(folder)) {

@@ -99,6 +99,7 @@ class TimetableTest {
 
     @Test
     @Tag("simulation")
+    @Tag("slow")
     void clockThatJumpsAndRunsThatAreForgottenDoubleNothing() {
         schedule("*/5 * * * *");
         SplittableRandom random = new SplittableRandom(7);

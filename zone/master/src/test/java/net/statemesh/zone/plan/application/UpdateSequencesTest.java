@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random lives of one application: good and broken releases, scaling, drained nodes, replicas that come and fail. */
+@Tag("slow")
 class UpdateSequencesTest {
     private static final int SEEDS = Seeds.count(400);
     private static final int STEPS = 80;

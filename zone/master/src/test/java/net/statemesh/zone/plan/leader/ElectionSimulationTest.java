@@ -55,6 +55,7 @@ class ElectionSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void aLeaderIsNotFollowedWithoutNeedWhenTheNetworkIsFine() {
         for (long seed = 0; seed < SEEDS; seed++) {
             ElectionSimulation zone = new ElectionSimulation(seed, 3, Weather.FINE, Rule.KEPT);

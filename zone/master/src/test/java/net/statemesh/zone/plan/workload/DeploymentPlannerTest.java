@@ -70,6 +70,7 @@ class DeploymentPlannerTest {
 
     @Test
     @Tag("simulation")
+    @Tag("slow")
     void rolloutsStayWithinTheirBoundsWhileMastersDieAndWatchesLag() {
         for (int seed = 0; seed < 25; seed++) {
             World zone = new World(seed);
@@ -103,6 +104,7 @@ class DeploymentPlannerTest {
 
     @Test
     @Tag("simulation")
+    @Tag("slow")
     void recreateNeverHasTwoVersionsAtATime() {
         for (int seed = 0; seed < 15; seed++) {
             World zone = new World(seed);
