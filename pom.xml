@@ -109,16 +109,6 @@
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
-
-    <!-- JUnit tags to leave out; `./build` sets it per tier. acceptance needs the packaged product and root -->
-    <tiers.excluded>acceptance,kubernetes,machines,journeys,conformance</tiers.excluded>
-    <tiers.included/>
-    <!-- folder with the layout vdf/, lachesis/, evm/ -->
-    <statemesh.vectors>${maven.multiModuleProjectDirectory}/../shared/vectors</statemesh.vectors>
-    <!-- how many seeds the seeded tests run: quick (a tenth) or all -->
-    <statemesh.seeds>quick</statemesh.seeds>
-    <!-- Most modules' tests end before the optimising JIT compiler pays off. Modules with long computations leave this empty. -->
-    <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -814,22 +804,16 @@
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- `./build test` starts JUnit's launcher itself. Surefire would make each module wait for the tests of its dependencies. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <groups>${tiers.included}</groups>
-          <excludedGroups>${tiers.excluded}</excludedGroups>
-          <failIfNoTests>false</failIfNoTests>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <trimStackTrace>false</trimStackTrace>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm}</argLine>
-          <systemPropertyVariables>
-            <statemesh.vectors>${statemesh.vectors}</statemesh.vectors>
-            <statemesh.seeds>${statemesh.seeds}</statemesh.seeds>
-            <statemesh.root>${maven.multiModuleProjectDirectory}</statemesh.root>
-          </systemPropertyVariables>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -851,9 +835,17 @@
   </build>
 
   <profiles>
-    <!-- `./build lint` first deletes the classes that were compiled without this profile. -->
+    <!-- `./build lint` marks the modules to check, and first deletes their classes that were compiled without this profile. -->
     <profile>
       <id>lint</id>
+      <activation>
+        <property>
+          <name>statemesh.lint</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/lint.selected</exists>
+        </file>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -914,7 +906,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Packaging has its own output folder, because it builds no tests and leaves their jars empty. -->
+    <!-- Packaging compiles no tests. -->
     <profile>
       <id>packaging</id>
       <activation>
@@ -926,9 +918,8 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>
-        <directory>${project.basedir}/target/packaging</directory>
         <plugins>
-          <!-- Maven resolves test fixtures even when it skips the tests, so their jars must exist. They stay empty. -->
+          <!-- Maven resolves test fixtures even when it skips the tests, so their jars must exist. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-jar-plugin</artifactId>

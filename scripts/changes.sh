@@ -7,7 +7,7 @@
 changed_files() {
   local base=${1:-}
   [ -n "$base" ] || base=$(git -C "$root" merge-base HEAD '@{upstream}' 2>/dev/null || git -C "$root" merge-base HEAD main 2>/dev/null || echo HEAD)
-  git -C "$root" rev-parse --quiet --verify "$base^{commit}" > /dev/null || fail "--changed: '$base' is not a commit of this clone." 1
+  git -C "$root" rev-parse --quiet --verify "$base^{tree}" > /dev/null || fail "'$base' is not a commit of this clone." 1
   git -C "$root" -c core.quotePath=false diff --name-only --no-renames "$base" --
   git -C "$root" -c core.quotePath=false ls-files --others --exclude-standard
 }

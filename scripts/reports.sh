@@ -3,13 +3,13 @@
 # Summarises JUnit's reports. The caller sets `root` to the checkout.
 
 # usage: reports_since FILE   prints the reports that are newer than FILE
-reports_since() { find "$root" -path '*/target/surefire-reports/TEST-*.xml' -newer "$1" -print0; }
+reports_since() { find "$root"/*/*/target/test-reports -name 'TEST-*.xml' -newer "$1" -print0 2>/dev/null || true; }
 
 # usage: summarise FILE   prints the output of failed tests, a line for each module and `N passed, N failed`, and fails if a test failed
 summarise() {
-  local log
-  reports_since "$1" | xargs -0 -r grep -lE '<(failure|error)[ >]' | sed -E 's#TEST-([^/]*)\.xml$#\1-output.txt#' | while read -r log; do
-    [ ! -s "$log" ] || { echo "--- the end of $log:"; tail -n 60 "$log"; }
+  local marker
+  for marker in "$root"/*/*/target/test-reports/failed; do
+    [ ! "$marker" -nt "$1" ] || { echo "--- the end of ${marker%/*}/output.txt:"; tail -n 60 "${marker%/*}/output.txt"; }
   done
   reports_since "$1" | list_failures
   reports_since "$1" | xargs -0 -r grep -Ho -m1 '<testsuite [^>]*>' | sed -E "s#^$root/##; s#/target/[^:]*:# #" | awk '
@@ -34,23 +34,26 @@ list_failures() {
     /<(failure|error)[ >]/ { print "failed: " test ": " attribute("message") }'
 }
 
-# usage: omissions FOLDERS EXCLUDED_TAGS SEEDS   names the test classes below FOLDERS that have one of the tags, and says why they were left out
+# Prints the 50 classes whose test methods took longest in each module's last run.
+slowest_classes() {
+  grep -sHo '<testcase [^>]*>' "$root"/*/*/target/test-reports/TEST-*.xml \
+    | sed -nE "s#^$root/(.*)/target/.* classname=\"([a-z0-9]+\.)*([^\"\$]+)[^\"]*\" time=\"([0-9.,]+)\".*#\4 \1 \3#p" | tr -d , \
+    | awk '{ seconds[$2 " " $3] += $1 } END { for (class in seconds) printf "%7.1f s  %s\n", seconds[class], class }' | sort -rn | sed -n 1,50p \
+    || fail "There are no reports. Run ./build test first." 1
+}
+
+# usage: omissions FOLDERS EXCLUDED_TAGS   counts the classes below FOLDERS that have one of the tags, and names the command that runs them
 omissions() {
-  local tag classes reason
-  for tag in ${2//,/ }; do
+  local tag count reason
+  for tag in ${2//|/ }; do
     # shellcheck disable=SC2086 # a list of folders
-    classes=$(cd "$root" && grep -rlx --include='*Test.java' --exclude-dir=.build " *@Tag(\"$tag\")" $1 | sed -E 's#.*/(.*)\.java#\1#' | sort -u | paste -sd ' ') || continue
+    count=$(cd "$root" && grep -rlx --include='*Test.java' --exclude-dir={target,node_modules} " *@Tag(\"$tag\")" $1 | wc -l) || continue
     case $tag in
-      acceptance) reason='they need root and start real zones, containers or third-party clients (./build acceptance)' ;;
-      kubernetes) reason='they need root and a real Kubernetes (./build contract)' ;;
-      machines) reason='they need root and start control machines and enrolled nodes (./build machines)' ;;
-      journeys) reason='they need root and start a region and a zone on upstream Kubernetes (./build journeys)' ;;
-      slow) reason='they are the slowest seeded and vector tests (./build test --slow)' ;;
-      conformance) reason='they need the public test vectors in ../shared/vectors, which are not part of the repository (./build conformance DIR)' ;;
-      long) reason='each takes minutes (./build conformance, ./build acceptance)' ;;
+      slow) reason='are slow (./build test --slow)' ;;
+      soak) reason='repeat or observe for a long time (./build soak)' ;;
+      conformance) reason='need the public test vectors in ../shared/vectors (./build test -Dstatemesh.vectors=DIR)' ;;
+      *) reason='need root or further programs (./build verify)' ;;
     esac
-    echo "Left out: the tests tagged '$tag', because $reason:"
-    fold -s -w 130 <<<"$classes" | sed 's/^/  /'
+    echo "Left out: the tests tagged '$tag' in $count classes, which $reason."
   done
-  [ "$3" = all ] || echo "Left out: nine tenths of the seeds of the long seeded tests, to save time (./build test --all-seeds)."
 }

@@ -1,198 +1,148 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154
-# Runs the end-to-end suites one class at a time, so that only one zone runs and an interrupted suite can be resumed.
-# The caller has sourced maven.sh, reports.sh, tests.sh, upstream.sh, s3-tools.sh and compatibility.sh.
+# Runs the suites `verify` and `soak`, whose steps are listed in tests/suites.txt. One step runs at a time, because two CPUs carry only one zone.
+# The caller has sourced maven.sh, reports.sh, tests.sh, fixtures.sh and results.sh.
 
-class_timeout_seconds=9000
-# User namespaces need containerd 2, which no stable release of Debian has.
-current_runtime_suite=forky
-# shellcheck disable=SC2034 # read by ./build
-mesh_packages=(wireguard-go:wireguard-go wireguard-tools:wg nftables:nft conntrack:conntrack iputils-ping:ping socat:socat)
-# shellcheck disable=SC2034
-vm_packages=(qemu-system-x86:qemu-system-x86_64 ovmf:/usr/share/OVMF dropbear-bin:dropbear kmod:depmod zstd:zstd e2fsprogs:mke2fs openssh-client:ssh
-  syslinux:syslinux syslinux-common:/usr/lib/syslinux/mbr mtools:mcopy dosfstools:mkfs.vfat fdisk:sfdisk)
-# The system properties of the suite's JVMs.
-properties=()
-
-# Installs the programs that end-to-end tests use, then packages the product with its AOT caches, which make its many starts faster.
-prepare_zone_tests() {
-  [ "$(id -u)" = 0 ] || fail "These tests start zones, which needs root. Run the command with sudo." 4
-  set_up "${test_packages[@]}" containerd:containerd runc:runc iproute2:ip xfsprogs:mkfs.xfs docker-registry:docker-registry buildah:buildah \
-    skopeo:skopeo umoci:umoci kubernetes-client:kubectl curl:curl openssl:openssl "$@"
-  "$root/build" train
-}
-
-# The journeys need these programs, and so do the suites that open a zone of the last release with them.
-# shellcheck disable=SC2120 # ./build passes further packages
-prepare_journeys() {
-  prepare_zone_tests "${mesh_packages[@]}" "${vm_packages[@]}" prometheus:promtool prometheus-alertmanager:amtool \
-    chromium:chromium tcpdump:tcpdump procps:pgrep vde2:wirefilter "$@"
-  install_s3_clients
-  install_seaweedfs || say "The tests with a customer's own bucket will fail. Put SeaweedFS's weed on the PATH, or install micromamba, which fetches it."
-  # `vms enable` downloads the kernel that the package lists name, and the archive keeps only recent ones.
-  ! command -v apt-get >/dev/null || flock /var/lib/dpkg apt-get -qq update || say "The package lists could not be updated."
-}
-
-# usage: use_binaries [DIR]   DIR has the executables of etcd and Kubernetes
-use_binaries() {
-  local binaries
-  if [ -n "${1:-}" ]; then binaries=$(realpath "$1"); else binaries=$(upstream_binaries); fi
-  [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries=$binaries")
-}
-
-use_oldest_binaries() {
-  local binaries
-  binaries=$(upstream_kubernetes=$upstream_kubernetes.0 upstream_binaries)
-  [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.oldest=$binaries")
-}
-
-use_current_runtime() {
-  local binaries
-  binaries=$(upstream_runtime_suite=$current_runtime_suite upstream_binaries)
-  [ -z "$binaries" ] || properties+=("-Dstatemesh.binaries.runtime=$binaries")
-}
-
-# Only conda-forge packages OpenTofu and its Kubernetes provider.
-use_opentofu() {
-  local folder=$root/.build/opentofu
-  [ -x "$folder/bin/tofu" ] || conda_environment "$folder" opentofu=1.11 terraform-provider-kubernetes=3.1.0 \
-    || say "The test of OpenTofu will fail. Install micromamba, which fetches it."
-  properties+=("-Dstatemesh.opentofu=$folder")
-}
-
-use_release() {
-  local release
-  release=$(packaged_release) || exit
-  properties+=("-Dstatemesh.release=$release")
-}
-
-# Installs the package into a Debian image once, which each test of bare machines would otherwise do for itself.
-use_machine_image() {
-  local work=$root/.build/machine-image
-  say "Building the image of the bare machines."
-  rm -rf "$work"; mkdir -p "$work"
-  "$root/tests/acceptance/machines/machine" "$work" image >&2 || fail "The image of the bare machines could not be built."
-  properties+=("-Dstatemesh.image=$work/image")
-}
-
-# usage: suite NAME TAGS [--resume] [CLASS...]   or   suite NAME TAGS MAVEN_ARG...
-# TAGS is a JUnit tag expression. A CLASS is a simple name, and Outer.Inner selects a nested class.
+# usage: suite NAME [--resume] [--list] [STEP...] [-DNAME=VALUE...]
 suite() {
-  local name=$1 tags=$2 results=$root/.build/suites/$1 resume='' classes folder class count=0; shift 2
-  [ "${1:-}" != --resume ] || { resume=yes; shift; }
-  if [[ ${1:-} == -* ]]; then
-    [[ $name == contract || ($* == *-Dtest=* && $* != *Upgrade*) ]] || use_release
-    reported run_tests -fae -Dtiers.included="$tags" -Dtiers.excluded= "${properties[@]}" "$@"
-    return
-  fi
-  compile_tests || return
-  classes=$(suite_classes "$tags" "$@") || return
-  [ -n "$resume" ] || [ $# -gt 0 ] || rm -rf "$results"
-  [[ $classes != *UpgradeTest* ]] || use_release
-  [[ $classes != *RollingUpgradeTest* ]] || { install_packages "${repository_packages[@]}"; use_oldest_binaries; }
-  [[ $classes != *OutsideClientsTest* ]] || use_opentofu
-  [[ $classes != *UntrustedCodeTest* ]] || use_current_runtime
-  [[ $classes != *MachinesTest* && $classes != *GuestNodeTest* && $classes != *PackageUpgradeTest* ]] || use_machine_image
-  while read -r folder class; do
-    count=$((count + 1))
-    [ -z "$resume" ] || ! has_passed "$results/$class" || continue
-    say "[$count/$(wc -l <<<"$classes")] ${class##*.}"
-    run_class "$folder" "$class" "$tags" "$results/$class" > /dev/null
-    has_passed "$results/$class" || say "${class##*.} FAILED. Its output is in ${results#"$root"/}/$class/output.txt."
-  done <<<"$classes"
-  summarise_classes "$results" "$classes" || { say "To run only what has not passed: ./build $name --resume"; return 2; }
-}
-
-# usage: suite_classes TAGS [CLASS...]   prints `FOLDER CLASS` for the named classes, or for each class that has a test with these tags
-suite_classes() {
-  local tags=$1 all='' folder name found; shift
-  for folder in $(all_modules); do
-    grep -rqsF "@Tag(\"${tags%% *}\")" "$root/$folder/src/test/java" || continue
-    [ $# = 0 ] || [ -n "$(for name; do find "$root/$folder/src/test/java" -name "${name%%.*}.java"; done)" ] || continue
-    found=$(junit "$folder" discover --scan-classpath="$root/$folder/target/test-classes" --include-tag="$tags" --details=flat) || return
-    # The segment after the engine names the class, but its type differs for a parameterized class.
-    all+=$(sed -nE "s#.*\[engine:junit-jupiter\]/\[[^:]+:([^]]+).*#$folder \1#p" <<<"$found" | sort -u)$'\n'
+  local name=$1 results=$root/.build/suites/$1 resume='' list='' wanted=() overrides=() argument steps pending
+  for argument in "${@:2}"; do
+    case $argument in
+      --resume) resume=yes ;;
+      --list) list=yes ;;
+      -D?*=*) overrides+=("$argument") ;;
+      -*) fail "There is no option '$argument'. Run ./build help." 1 ;;
+      *) wanted+=("$argument") ;;
+    esac
   done
-  [ $# -gt 0 ] || grep . <<<"$all" || fail "No test has the tags '$tags'."
-  for name; do
-    found=$(grep -E "\.${name%%.*}$" <<<"$all") || fail "This suite has no class ${name%%.*}. docs/internals/testing.md says which suite runs what." 1
-    if [[ $name == *.* ]]; then echo "$found\$${name#*.}"; else echo "$found"; fi
+  [ -n "$list" ] || require_root
+  set_up; fetch_junit; ensure_compiled
+  steps=$(suite_steps "$name" "${wanted[@]}") || return
+  mkdir -p "$results"
+  [[ -n $resume$list || ${#wanted[@]} -gt 0 ]] || rm -f "$results"/*/result
+  pending=$(estimated_steps "$results" "$resume" <<<"$steps")
+  [ -z "$list" ] || awk 'NF { printf "%5.1f min  %-10s  %s\n", $1 / 60, $2, $3 }' <<<"$pending"
+  say "$(grep -c . <<<"$pending") of $(wc -l <<<"$steps") steps are to run, which takes about $(remaining_time <<<"$pending")."
+  [ -z "$list" ] || return 0
+  [ -z "$pending" ] || run_steps "$name" "$results" "$pending"
+  # shellcheck disable=SC2046 # a list of names
+  summarise_results "$results" $(cut -d ' ' -f 3 <<<"$steps") || { say "To run only what has not passed: ./build $name --resume"; return 2; }
+}
+
+# usage: suite_tags NAME   prints the tag expression of the suite's test classes
+suite_tags() { if [ "$1" = soak ]; then echo soak; else echo "($end_to_end_tags) & !soak"; fi; }
+
+# usage: suite_steps NAME [STEP...]   prints `MINUTES ZONE STEP ARGUMENT...` for the suite's steps, or for the named ones
+# The step of a test class is `MODULE:CLASS`. A module's name selects all of its classes.
+suite_steps() {
+  local plan classes steps name
+  plan=$(awk -v suite="$1" '$1 == suite { $1 = ""; print substr($0, 2) }' "$root/tests/suites.txt")
+  classes=$(tagged_classes "$(suite_tags "$1")" "${@:2}") || return
+  steps=$(expand_plan "$classes" <<<"$plan")
+  [ $# -gt 1 ] || { echo "$steps"; return; }
+  for name in "${@:2}"; do
+    select_steps "$name" <<<"$steps" | grep -q . || fail "The suite $1 has no step, class or module '$name'. Run ./build $1 --list." 1
   done
+  select_steps "${@:2}" <<<"$steps"
 }
 
-# usage: run_class FOLDER CLASS TAGS RESULT_FOLDER   prints the output, and writes `PASSED FAILED SECONDS COMMIT` into RESULT_FOLDER/result
-run_class() {
-  local started=$SECONDS status=0 passed failed selector=class:$2
-  [[ $2 != *\$* ]] || selector="uid:[engine:junit-jupiter]/[class:${2//\$/]/[nested-class:}]"
-  rm -rf "$4"; mkdir -p "$4"
-  timeout=$class_timeout_seconds junit "$1" execute --select="$selector" --include-tag="$3" --details=tree --reports-dir="$4" 2>&1 \
-    | tee "$4/output.txt" || status=$?
-  passed=$(sed -nE 's/^\[ +([0-9]+) tests successful +\]$/\1/p' "$4/output.txt")
-  failed=$(sed -nE 's/^\[ +([0-9]+) tests failed +\]$/\1/p' "$4/output.txt")
-  # A class can also fail in its setup or teardown, exceed the time limit, or run no test. Only the selected journeys may all be on the other engine.
-  [ "${passed:-0}" != 0 ] || [ "$3" = journeys ] || status=1
-  [ "$status" = 0 ] || [ "${failed:-0}" != 0 ] || failed=1
-  echo "${passed:-0} ${failed:-0} $((SECONDS - started)) $(current_commit)" > "$4/result"
+# usage: select_steps NAME...   filters steps by their name, class or module
+select_steps() {
+  awk -v names=" $* " '{ split($3, part, ":"); if (index(names, " " $3 " ") || index(names, " " part[1] " ") || index(names, " " part[2] " ")) print }'
 }
 
-current_commit() { git -C "$root" describe --always --dirty 2>/dev/null || true; }
-
-has_passed() { grep -qsE '^[1-9][0-9]* 0 ' "$1/result"; }
-
-# usage: summarise_classes RESULTS_FOLDER CLASSES   prints the failed tests, a line for each class and `N passed, N failed`, and fails if a test failed or none ran
-summarise_classes() {
-  local class names
-  mapfile -t names < <(cut -d ' ' -f 2 <<<"$2")
-  for class in "${names[@]}"; do find "$1/$class" -name 'TEST-*.xml' -print0; done | list_failures
-  for class in "${names[@]}"; do echo "${class##*.} $(< "$1/$class/result")"; done | awk -v current="$(current_commit)" '
-    $5 != current { earlier++ }
-    { printf "%-32s %5d passed %s %6d s  %s\n", $1, $2, $3 ? sprintf("%3d failed", $3) : "          ", $4, $5; passed += $2; failed += $3 }
+# usage: expand_plan CLASSES   reads a suite's lines, and replaces `*` with the classes that no line names
+expand_plan() {
+  awk -v classes="${1//$'\n'/ }" '
+    { line[NR] = $0; named[$3] }
     END {
-      if (earlier) printf "%d of these classes ran on other code than %s. A run without --resume repeats them.\n", earlier, current
-      printf "%d passed, %d failed\n", passed, failed
-      exit failed > 0 || passed == 0
+      count = split(classes, class, " ")
+      for (n = 1; n <= NR; n++) {
+        $0 = line[n]
+        if ($3 != "*") { print; continue }
+        for (i = 1; i <= count; i++) if (!(class[i] in named)) print $1, $2, class[i]
+      }
     }'
 }
 
-# usage: journeys [--engine ENGINE | --zone DIR] [--faults[=NAMES] | --no-faults] [--finish=NAMES] [--binaries DIR] [--user-namespaces] [NAME...]
-journeys() {
-  local engine='' zone='' faults='' binaries='' runtime='' selected=() classes='' class results=$root/.build/suites/journeys
-  while [ $# -gt 0 ]; do
-    case $1 in
-      --engine | --zone | --binaries) [ $# -gt 1 ] || fail "$1 needs a value." 1; printf -v "${1#--}" %s "$2"; shift ;;
-      --faults) faults=all ;;
-      --faults=?*) faults=${1#*=} ;;
-      --no-faults) faults=none ;;
-      --finish=?*) properties+=("-Dstatemesh.finish=${1#*=}") ;;
-      --user-namespaces) runtime=$current_runtime_suite; properties+=(-Dstatemesh.userNamespaces=true) ;;
-      -*) fail "There is no option '$1'. Run ./build help." 1 ;;
-      *) selected+=("$1") ;;
-    esac
-    shift
+# usage: tagged_classes TAGS [NAME...]   prints `MODULE:CLASS` for each class that has a test with these tags. Names limit the search.
+tagged_classes() {
+  local folder found name
+  for folder in $(modules_with_tags "$(tr -d '()' <<<"${1%% *}")" "$(all_modules)"); do
+    [ $# = 1 ] || [ -n "$(for name in "${@:2}"; do [ "${name%:*}" != "${folder#*/}" ] || echo "$folder"; find "$root/$folder/src/test" -name "$name.java"; done)" ] || continue
+    found=$(junit "$folder" discover --scan-classpath="$root/$folder/target/test-classes" --include-tag="$1" --details=flat) || return
+    # The segment after the engine names the class, but its type differs for a parameterized class.
+    sed -nE "s#.*\[engine:junit-jupiter\]/\[[^:]+:[^]]*\.([^].]+)\].*#${folder#*/}:\1#p" <<<"$found" | sort -u
   done
-  [[ -z $binaries || -z $runtime ]] || fail "--binaries and --user-namespaces both choose the container runtime. Use only one of them." 1
-  if [ -n "$zone" ]; then
-    [ -r "$zone/zone.json" ] || fail "--zone: '$zone' is not the folder of a zone that \`statemesh up\` started, such as ~/.statemesh/local-1." 1
-    [ ${#selected[@]} -gt 0 ] || fail "--zone needs the names of journeys, such as volumes. docs/reference/support-matrix.md lists them." 1
-    if [ -d "$zone/nodes/control-1" ]; then engine=kubernetes; else engine=embedded; fi
-    properties+=("-Dstatemesh.zone=$(realpath "$zone")")
-    faults=${faults:-none}
-  fi
-  case $engine in
-    '') classes='RegionJourneysTest KubernetesJourneysTest' ;;
-    embedded) classes=RegionJourneysTest ;;
-    kubernetes) classes=KubernetesJourneysTest ;;
-    *) fail "--engine: '$engine' is neither embedded nor kubernetes." 1 ;;
-  esac
-  prepare_journeys
-  [ "$engine" = embedded ] || upstream_runtime_suite=$runtime use_binaries "$binaries"
-  properties+=("-Dstatemesh.faults=${faults:-all}" "-Dstatemesh.journeys=$(IFS=,; echo "${selected[*]}")")
-  compile_tests -pl acceptance -am || return
-  classes=$(for class in $classes; do echo "tests/acceptance net.statemesh.acceptance.journeys.$class"; done)
-  while read -r _ class; do
-    say "Starting ${class##*.}."
-    # JUnit's own tree and stack traces would repeat the progress lines, so they are only in the output file.
-    run_class tests/acceptance "$class" journeys "$results/$class" | sed -un '/^SLF4J/d; /^╷$/,$!p'
-  done <<<"$classes"
-  summarise_classes "$results" "$classes"
+}
+
+# usage: estimated_steps RESULTS RESUME   reads steps, and replaces their minutes with seconds: those of their last pass here, if there was one
+estimated_steps() {
+  local minutes zone step arguments seconds
+  while read -r minutes zone step arguments; do
+    [ -z "$2" ] || ! has_passed "$1/$step" || continue
+    seconds=$(cat "$1/$step/seconds" 2>/dev/null) || seconds=$(awk "BEGIN { print int($minutes * 60) }")
+    echo "$seconds $zone $step $arguments"
+  done
+}
+
+# Reads estimated steps.
+remaining_time() { awk '{ total += $1 } END { minutes = int((total + 59) / 60); print (minutes < 60 ? "" : int(minutes / 60) " h ") minutes % 60 " min" }'; }
+
+# usage: run_steps NAME RESULTS ESTIMATED_STEPS
+run_steps() {
+  local steps index zone step arguments next_zone
+  mapfile -t steps <<<"$3"
+  prepare_suites
+  # shellcheck disable=SC2064 # the folder is known now
+  trap "remove_shared_zone $(printf %q "$2")" EXIT
+  remove_shared_zone "$2"
+  for index in "${!steps[@]}"; do
+    read -r _ zone step arguments <<<"${steps[index]}"
+    read -r _ next_zone _ <<<"${steps[index + 1]:-}"
+    say "[$((index + 1))/${#steps[@]}] $step (about $(printf '%s\n' "${steps[@]:index}" | remaining_time) left)"
+    # shellcheck disable=SC2086 # a list of arguments
+    run_step "$1" "$2" "$zone" "$next_zone" "$step" $arguments || true
+    has_passed "$2/$step" || say "$step FAILED. Its output is in ${2#"$root"/}/$step/output.txt."
+    # A failed test may have left the zone in any state, so the next one gets a new zone.
+    { has_passed "$2/$step" && [ "$zone" = "$next_zone" ]; } || remove_shared_zone "$2"
+  done
+}
+
+# usage: run_step SUITE RESULTS ZONE NEXT_ZONE STEP ARGUMENT...
+run_step() (
+  local result=$2/$5 argument tags
+  tags=$(suite_tags "$1")
+  rm -f "$result/result"
+  [[ $5 == *:* ]] || { run_command "$result" "$root/build" "${@:6}"; exit; }
+  use_binaries
+  for argument in "${@:6}"; do
+    case $argument in
+      -D*) properties+=("$argument") ;;
+      again) tags=$(suite_tags verify) ;;
+      release) use_release "$last_release" ;;
+      release=*) use_release "${argument#*=}" ;;
+      *) "use_${argument//-/_}" ;;
+    esac
+  done
+  [ "$3" = - ] || use_shared_zone "$2" "$3" "$4"
+  properties+=("${overrides[@]}")
+  run_class "$(module_folder "${5%:*}")" "${5#*:}" "$tags" "$result" > /dev/null
+)
+
+# usage: use_shared_zone RESULTS ZONE NEXT_ZONE
+# The first class starts the zone in this folder. The last one removes it, and checks that nothing is left on the machine.
+use_shared_zone() {
+  [ -e "$1/shared-zone" ] || mktemp -d -t statemesh-shared.XXXXXX > "$1/shared-zone"
+  [ "$2" != kubernetes ] || use_user_namespaces
+  properties+=("-Dstatemesh.shared.home=$(< "$1/shared-zone")")
+  [ "$2" != "$3" ] || properties+=(-Dstatemesh.shared.keep=true)
+}
+
+# usage: remove_shared_zone RESULTS   This is for a zone that a failed or interrupted class has left.
+remove_shared_zone() {
+  local home
+  home=$(cat "$1/shared-zone" 2>/dev/null) || return 0
+  [ ! -e "$home/zone" ] || STATEMESH_NO_BUILD=1 "$root/statemesh" down --purge --yes --grace 0 --data "$home/zone" >&2 || return
+  rm -rf "$home" "$1/shared-zone"
 }

@@ -13,7 +13,7 @@
   <description>The system contracts: their bytecode, and the calls to them.</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>Ethereum's execution from Cancun to Osaka: transactions, interpreter, state tries, precompiles</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

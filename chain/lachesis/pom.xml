@@ -13,7 +13,7 @@
   <description>aBFT consensus of the chain</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>Blocks and state on a key-value store.</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>Time Tower proofs: Wesolowski over class groups</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>nodes of the chain in virtual time, with a faulty network and faulty disks</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

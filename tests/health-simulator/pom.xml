@@ -13,7 +13,7 @@
   <description>a zone of nodes that fail, in virtual time, from one seed</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>a network of validators in virtual time, from one seed</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>the router, and the zone's public name server</description>
 
   <properties>
-    <test.jvm/>
+    <test.optimizingCompiler>true</test.optimizingCompiler>
   </properties>
 
   <dependencies>

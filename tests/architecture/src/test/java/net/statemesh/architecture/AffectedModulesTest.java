@@ -4,8 +4,6 @@ package net.statemesh.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.Stream;
-import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,15 +59,6 @@ class AffectedModulesTest {
     }
 
     private static List<String> affectedBy(String... files) throws Exception {
-        String script = """
-                set -euo pipefail; root=$0; . "$root/scripts/maven.sh"; . "$root/scripts/changes.sh"
-                for file; do echo "$file"; done | affected_modules
-                """;
-        SystemProgram.Result result = SystemProgram.of(
-                        Stream.concat(Stream.of("bash", "-c", script, Rooms.ROOT.toString()), Stream.of(files))
-                                .toList())
-                .run();
-        assertThat(result.succeeded()).as(result.errors()).isTrue();
-        return result.output().lines().toList();
+        return BuildScripts.filter("affected_modules", files);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The cases of {@code netpol/cases.json} among the published vectors: nine pods, two hosts outside, and who reaches whom under which
- * policies. Blocks of addresses never match pods. {@code ./build policies FILE} follows another file of that form.
+ * policies. Blocks of addresses never match pods. The property {@code statemesh.policies} names another file of that form.
  */
 public abstract class PolicyCases {
     private static final ObjectMapper JSON = new ObjectMapper();

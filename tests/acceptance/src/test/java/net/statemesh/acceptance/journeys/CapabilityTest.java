@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,20 +30,15 @@ class CapabilityTest {
     }
 
     @Test
-    void continuousIntegrationPerformsEveryJourney() throws IOException {
-        Stream<Capability> performed = Files.readAllLines(Journey.ROOT.resolve(".ci/run")).stream()
-                .filter(line -> line.startsWith("./build journeys --engine "))
-                .map(line -> List.of(line.split(" ", -1)))
-                .flatMap(words -> selectedBy(words.subList(3, words.size())).stream());
+    void someChangeMakesContinuousIntegrationPerformEachJourney() throws IOException {
+        Stream<String> named = Files.readAllLines(Journey.ROOT.resolve(".ci/journeys.txt")).stream()
+                .filter(line -> !line.startsWith("#") && !line.startsWith("tests/"))
+                .flatMap(line -> Stream.of(line.split(" +", -1)).skip(1))
+                .filter(word -> !List.of("-", "all").contains(word));
 
-        assertThat(performed).contains(Capability.values());
-    }
-
-    /** Returns the journeys that these arguments select. The first one is the engine. */
-    private static List<Capability> selectedBy(List<String> arguments) {
-        String ids =
-                arguments.stream().skip(1).filter(word -> !word.startsWith("-")).collect(Collectors.joining(","));
-        return Capability.select(ids, Engine.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT)));
+        assertThat(named)
+                .hasSameElementsAs(
+                        Stream.of(Capability.values()).map(Capability::id).toList());
     }
 
     @Test
