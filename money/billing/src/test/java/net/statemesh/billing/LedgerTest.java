@@ -17,6 +17,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.billing.escrow.EscrowLedger;
 import net.statemesh.billing.escrow.LeavesFolder;
@@ -410,6 +411,22 @@ class LedgerTest {
         }
         assertThatThrownBy(() -> Ledger.open(store.database, "other", store.folder, NOW))
                 .hasMessageContaining("not of other");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 1200})
+    void shortPeriodsChargeWhatAnHourDoes(int seconds) {
+        PriceList terms = new PriceList(TestLedger.PRICES.cap(), TestLedger.PRICES.feeBasisPoints(), seconds);
+        PeriodClose periods = new PeriodClose(ledger, ZONE, _ -> Map.of());
+        use(0);
+
+        for (long end = START + seconds; end <= START + HOUR; end += seconds) {
+            assertThat(periods.closeNext(end - 1, terms)).isFalse();
+            assertThat(periods.closeNext(end, terms)).isTrue();
+            assertThat(ledger.position().closedUntil()).isEqualTo(end);
+        }
+
+        assertThat(escrow.totals()).contains(new WalletTotals(CUSTOMER, 1000, 0, 0));
     }
 
     @Test

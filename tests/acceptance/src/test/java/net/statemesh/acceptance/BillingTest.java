@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A project's owner pays for workloads in a local zone. Periods last a minute, so the tests build on each other. */
+/** A project's owner pays for workloads in a local zone. Each test waits for periods to end, so they build on each other. */
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BillingTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--billing", "--nodes=1");
+        return EmbeddedZone.startWith("--billing", "--billing-period=15s", "--nodes=1");
     }
 
     @Test
@@ -110,7 +110,7 @@ class BillingTest extends ZoneSubjects<EmbeddedZone> {
     }
 
     private JsonNode verified() throws IOException {
-        return zone().statemesh("bill", "verify", rpc(), "--from=2020-01-01", "-o", "json")
+        return zone().statemesh("bill", "verify", rpc(), "--from=2020-01-01", "--periods=1000", "-o", "json")
                 .json();
     }
 

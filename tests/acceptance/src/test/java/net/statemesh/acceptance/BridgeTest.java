@@ -47,7 +47,7 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
 
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--billing", "--nodes=1", "--bare");
+        return EmbeddedZone.startWith("--billing", "--billing-period=15s", "--nodes=1", "--bare");
     }
 
     @Test
@@ -72,7 +72,7 @@ class BridgeTest extends ZoneSubjects<EmbeddedZone> {
             long earned = run(zone().admin(), "node", "earnings", "node-1", "--claim")
                     .findPath("claimedMicros")
                     .asLong();
-            long billed = run(zone().owner(), "bill", "verify", "--from=2020-01-01")
+            long billed = run(zone().owner(), "bill", "verify", "--from=2020-01-01", "--periods=1000")
                     .path("chargeMicros")
                     .asLong();
             JsonNode balance = balance(customer);

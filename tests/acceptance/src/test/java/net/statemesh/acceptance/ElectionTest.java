@@ -4,13 +4,13 @@ package net.statemesh.acceptance;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** A zone as {@code up} starts it without options: the chain says which nodes it uses. */
+/** A zone whose chain elects its nodes by the rules of production. */
 @Tag("acceptance")
 @Tag("soak")
 class ElectionTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith();
+        return EmbeddedZone.startWith("--election-rules=strict");
     }
 
     @Nested

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class KubernetesBillingTest extends ZoneSubjects<EmbeddedZone> {
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--billing"));
+        return EmbeddedZone.startWith(EmbeddedZone.onKubernetes("--nodes=1", "--billing", "--billing-period=15s"));
     }
 
     @Test
@@ -72,7 +72,7 @@ class KubernetesBillingTest extends ZoneSubjects<EmbeddedZone> {
     private static void eventually(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(4))
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofSeconds(5))
                 .untilAsserted(assertion);
     }
 }

@@ -15,18 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** A virtual machine in a zone with elections and billing. Epochs and billing periods last a minute. */
+/** A virtual machine in a zone with elections and billing. Epochs last a minute. */
 @Tag("acceptance")
 @Timeout(1200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VmOnChainTest extends ZoneSubjects<EmbeddedZone> {
+    private static final int PERIOD_SECONDS = 15;
     private static final String PAGE = "Hello from the virtual machine demo.";
 
     private GuestMachine guest;
 
     @Override
     EmbeddedZone start() {
-        return EmbeddedZone.startWith("--billing");
+        return EmbeddedZone.startWith("--billing", "--billing-period=" + PERIOD_SECONDS + "s");
     }
 
     @BeforeAll
@@ -63,7 +64,7 @@ class VmOnChainTest extends ZoneSubjects<EmbeddedZone> {
                 .untilAsserted(() -> assertThat(meters(Instant.EPOCH)).contains("cpu", "memory", "storage"));
 
         guest.run("stop").succeeded();
-        Instant nextPeriod = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES);
+        Instant nextPeriod = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(PERIOD_SECONDS);
 
         assertThat(GuestMachine.await().until(() -> meters(nextPeriod), meters -> !meters.isEmpty()))
                 .containsOnly("storage");

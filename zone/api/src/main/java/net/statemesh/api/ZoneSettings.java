@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowUnisolated whether a node that cannot enforce network policies may run the pods of all projects
  * @param machines null without edge machines; {@link #toConfigMap} omits it
  * @param refuseVulnerableRuntimes true if nodes with known container escapes cannot enroll, and otherwise null
+ * @param alertDelaySeconds how long a check must fail before a control machine raises an alert; null for the default
  */
 public record ZoneSettings(
         String name,
@@ -40,13 +41,21 @@ public record ZoneSettings(
         EdgeSettings edge,
         Boolean allowUnisolated,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RouterMachines machines,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean refuseVulnerableRuntimes) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean refuseVulnerableRuntimes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer alertDelaySeconds) {
     /** Key of {@link #refuseVulnerableRuntimes} in the ConfigMap. Every value but {@code false} turns it on. */
     public static final String REFUSE_VULNERABLE_RUNTIMES = "refuseVulnerableRuntimes";
 
     /** Key of {@link #allowUnisolated} in the ConfigMap. Only the value {@code true} turns it on. */
     public static final String ALLOW_UNISOLATED = "allowUnisolated";
 
+    /** Key of {@link #alertDelaySeconds} in the ConfigMap. */
+    public static final String ALERT_DELAY_SECONDS = "alertDelaySeconds";
+
+    /** Prometheus reads the checks this often. */
+    private static final int MIN_ALERT_DELAY_SECONDS = 10;
+
+    private static final int MAX_ALERT_DELAY_SECONDS = 600;
     private static final int MAX_PORT = 65_535;
     private static final String LABEL_KEY = "[A-Za-z0-9]([-A-Za-z0-9_./]{0,315}[A-Za-z0-9])?";
     private static final String LABEL_VALUE = "([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?";
@@ -77,6 +86,9 @@ public record ZoneSettings(
             throw new IllegalArgumentException(
                     "chain must be URLs like 'http://10.0.0.1:8545', with commas between them: " + chain);
         }
+        if (alertDelaySeconds != null && !isAlertDelay(alertDelaySeconds)) {
+            throw badAlertDelay(alertDelaySeconds.toString());
+        }
     }
 
     /** Settings that admit every container runtime. */
@@ -91,7 +103,7 @@ public record ZoneSettings(
             EdgeSettings edge,
             Boolean allowUnisolated,
             @Nullable RouterMachines machines) {
-        this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, allowUnisolated, machines, null);
+        this(name, domain, httpsPort, httpPort, registry, nodes, chain, edge, allowUnisolated, machines, null, null);
     }
 
     /** Settings without edge machines. */
@@ -151,7 +163,8 @@ public record ZoneSettings(
                 EdgeSettings.from(data),
                 "true".equals(data.get(ALLOW_UNISOLATED)),
                 RouterMachines.from(data),
-                data.getOrDefault(REFUSE_VULNERABLE_RUNTIMES, "false").equals("false") ? null : true);
+                data.getOrDefault(REFUSE_VULNERABLE_RUNTIMES, "false").equals("false") ? null : true,
+                alertDelay(data));
     }
 
     public ConfigMap toConfigMap() {
@@ -172,6 +185,9 @@ public record ZoneSettings(
         }
         if (Boolean.TRUE.equals(refuseVulnerableRuntimes)) {
             data.put(REFUSE_VULNERABLE_RUNTIMES, "true");
+        }
+        if (alertDelaySeconds != null) {
+            data.put(ALERT_DELAY_SECONDS, alertDelaySeconds.toString());
         }
         data.putAll(edge.toData());
         return new ConfigMapBuilder()
@@ -215,6 +231,24 @@ public record ZoneSettings(
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(key + " must be a number from 1 to 65535: " + value, e);
         }
+    }
+
+    private static @Nullable Integer alertDelay(Map<String, String> data) {
+        String value = data.get(ALERT_DELAY_SECONDS);
+        if (value != null && !value.matches("[0-9]{1,9}")) {
+            throw badAlertDelay(value);
+        }
+        return value == null ? null : Integer.valueOf(value);
+    }
+
+    private static IllegalArgumentException badAlertDelay(String value) {
+        return new IllegalArgumentException(ALERT_DELAY_SECONDS + " must be a number from " + MIN_ALERT_DELAY_SECONDS
+                + " to " + MAX_ALERT_DELAY_SECONDS + ": " + value);
+    }
+
+    /** Returns whether a number is a valid value of the setting {@code alertDelaySeconds}. */
+    public static boolean isAlertDelay(long seconds) {
+        return seconds >= MIN_ALERT_DELAY_SECONDS && seconds <= MAX_ALERT_DELAY_SECONDS;
     }
 
     private static void requirePort(String name, int port) {

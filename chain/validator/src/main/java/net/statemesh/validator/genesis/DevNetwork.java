@@ -11,6 +11,7 @@ import net.statemesh.contracts.TowerRules;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.validator.core.ChainRules;
+import net.statemesh.validator.core.Protocol;
 
 /** Describes development networks, which have short epochs and worthless coins. */
 public final class DevNetwork {
@@ -26,12 +27,17 @@ public final class DevNetwork {
      * in each 5-second slot, and earns at most 0.01 MESH for it. A proof takes only milliseconds to compute, because in
      * a local zone three towers share one machine with all other components.
      */
-    private static final NetworkDescription.Towers TOWERS = towers(5, 6);
+    private static final NetworkDescription.Towers TOWERS = towers(ElectionRules.STRICT);
 
     private DevNetwork() {}
 
+    /** Returns the rules for Time Towers with the usual slots. */
+    public static NetworkDescription.Towers towers(ElectionRules elections) {
+        return towers(elections, 5, 6);
+    }
+
     /** Returns the rules for Time Towers with slots of this length. */
-    public static NetworkDescription.Towers towers(int slotSeconds, int minEpochSlots) {
+    public static NetworkDescription.Towers towers(ElectionRules elections, int slotSeconds, int minEpochSlots) {
         return new NetworkDescription.Towers(
                 512,
                 coins(1),
@@ -39,14 +45,19 @@ public final class DevNetwork {
                         slotSeconds,
                         2,
                         minEpochSlots,
-                        5_000,
-                        5_000,
+                        elections.livenessBasisPoints,
+                        elections.proofsBasisPoints,
                         1,
                         100,
                         17_280,
                         5_000,
                         coins(1),
                         Word.of(10_000_000_000_000_000L)));
+    }
+
+    /** Completes a network for a zone, which needs Multicall3 and has no history under earlier protocols. */
+    public static NetworkDescription forZone(NetworkDescription network, NetworkDescription.Towers towers) {
+        return network.with(network.rules(), towers).withMulticall().startingAt(Protocol.LATEST);
     }
 
     /** Converts MESH to wei. */

@@ -26,6 +26,7 @@ import net.statemesh.validator.event.EventCodec;
 import net.statemesh.validator.event.SignedEvent;
 import net.statemesh.validator.event.Signer;
 import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.ElectionRules;
 import org.junit.jupiter.api.Test;
 
 class UpgradeTest {
@@ -142,7 +143,8 @@ class UpgradeTest {
                         1,
                         "test",
                         List.of(),
-                        dev -> dev.with(rules, DevNetwork.towers(1, 2)).startingAt(Protocol.V2))
+                        dev -> dev.with(rules, DevNetwork.towers(ElectionRules.STRICT, 1, 2))
+                                .startingAt(Protocol.V2))
                 .core(new InMemoryStore(), 0, (peer, message) -> {}, TestChain.START_MILLIS);
 
         for (String line : Files.readAllLines(

@@ -19,6 +19,8 @@ import net.statemesh.metering.evidence.Delivery;
 import net.statemesh.metering.evidence.Evidence;
 import net.statemesh.metering.evidence.Observation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RatingTest {
     private static final SigningKey KEY = SigningKey.ofText("1".repeat(64));
@@ -56,8 +58,9 @@ class RatingTest {
         assertThat(Prices.DEFAULT.hourlyMicros(SIZE)).isEqualTo(475);
     }
 
-    @Test
-    void sixtyPeriodsOfASmallPodCostWhatAnHourDoes() {
+    @ParameterizedTest
+    @ValueSource(ints = {15, 16, 45, 60, 1200, 3600})
+    void periodsOfASmallPodCostWhatAnHourDoes(int period) {
         Reservation smallest = Reservation.ofReplica(0, 0, 0);
         Allocation pod = new Allocation("uid", "shop", "web", "web-a", "node-1", "key", smallest, Prices.DEFAULT);
         List<Evidence> evidence = List.of(
@@ -65,9 +68,11 @@ class RatingTest {
                 Evidence.of("key", 1, List.of(new Claim("uid", 0, 7200, 0, 0, 0))));
 
         long total = 0;
-        for (int from = 420; from < 420 + 3600; from += 60) {
-            List<ChargeLine> lines = Rating.rate(from, from + 60, 0, evidence);
-            assertThat(lines).isEqualTo(Audit.replay(from, from + 60, 0, Rounding.of(from, from + 60), evidence));
+        int start = 420 / period * period;
+        for (int from = start; from < start + 3600; from += period) {
+            List<ChargeLine> lines = Rating.rate(from, from + period, 0, evidence);
+            assertThat(lines)
+                    .isEqualTo(Audit.replay(from, from + period, 0, Rounding.of(from, from + period), evidence));
             total += lines.stream().mapToLong(ChargeLine::chargeMicros).sum();
         }
 

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.statemesh.api.node.NodeStanding;
 import net.statemesh.api.node.NodeStanding.Capacity;
+import net.statemesh.api.node.OpenTerms;
 import net.statemesh.api.node.PodResponses;
 import net.statemesh.api.node.TrustTier;
 import net.statemesh.capacity.proof.Measurement;
@@ -285,6 +286,21 @@ class AssessorTest {
         now = now.plus(Duration.ofHours(2));
         challenge(1);
         assertThat(NodeStanding.serves(node("a"))).isTrue();
+    }
+
+    @Test
+    void challengesFollowTheIntervalOfTheZoneAndAShorterOneAppliesAtOnce() {
+        String often = zone.terms;
+        zone.terms = OpenTerms.DEFAULT.text();
+        challenge(1);
+        IntStream.range(0, 6).forEach(_ -> turn());
+        assertThat(rounds)
+                .as("the rounds within a minute at an interval of an hour")
+                .isEmpty();
+
+        zone.terms = often;
+        turn();
+        assertThat(rounds).hasSize(1);
     }
 
     @Test

@@ -46,7 +46,7 @@ import net.statemesh.postgres.DatabaseUrl;
  * The configuration file of {@code run billing}, and the process itself.
  *
  * @param address the address at which clients reach the API
- * @param isLocal whether the zone is a local one, which has one-minute periods and may call private webhooks
+ * @param isLocal whether the zone is a local one, which has one-minute periods by default and may call private webhooks
  * @param settingsDigest changes with the settings, so that the process is restarted
  */
 record BillingProcess(
@@ -79,7 +79,7 @@ record BillingProcess(
             serveWhenElected(files, database);
             return;
         }
-        install(files, administrator -> BillingObjects.install(administrator, url(address), period()));
+        install(files, administrator -> BillingObjects.install(administrator, url(address), period(files)));
         DatabaseUrl url = database.url();
         BillingStartup.retry(() -> Database.requireUsable(url));
         try (RoleLife life = new RoleLife();
@@ -92,7 +92,7 @@ record BillingProcess(
 
     /** A deposed process exits, so that none of its threads survives. It is then restarted as a standby. */
     private void serveWhenElected(ZoneFolder files, LedgerDatabase database) throws IOException, InterruptedException {
-        install(files, administrator -> BillingObjects.prepare(administrator, period()));
+        install(files, administrator -> BillingObjects.prepare(administrator, period(files)));
         BillingConfig config = config(files, database);
         try (RoleLife life = new RoleLife();
                 KubernetesClient client = RoleClient.of(apiServer, files.pki(), NAME);
@@ -114,8 +114,11 @@ record BillingProcess(
         return "https://" + address + ":" + PORT;
     }
 
-    private Duration period() {
-        return isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1);
+    private Duration period(ZoneFolder files) {
+        return BillingRecord.in(files)
+                .map(BillingRecord::periodSeconds)
+                .map(Duration::ofSeconds)
+                .orElse(isLocal ? Duration.ofMinutes(1) : Duration.ofHours(1));
     }
 
     private static Map<String, Supplier<StatusPages.Page>> progress(BillingService service) {

@@ -8,7 +8,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.statemesh.client.KeyFile;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
@@ -21,8 +20,7 @@ import net.statemesh.launcher.folder.JsonFile;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.validator.ValidatorConfig;
-import net.statemesh.validator.core.Protocol;
-import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.ElectionRules;
 import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.gossip.NodeKey;
 import net.statemesh.validator.gossip.PeerAddress;
@@ -66,17 +64,11 @@ record ControlChain(ControlMachine machine) {
         OwnChain chain = new OwnChain(folder);
         Path key = chain.validatorKey();
         installGossipKey(home);
-        if (!isFullNode() && Files.notExists(folder.network())) {
-            PrivateFile.write(
-                    folder.network(),
-                    NetworkFile.toJson(DevNetwork.of(
-                                    machine.settings().name(),
-                                    Clock.systemUTC().instant().getEpochSecond(),
-                                    List.of(KeyFile.readOrMake(key).address()),
-                                    List.of(KeyFile.readOrMake(folder.accountKey())
-                                            .address()))
-                            .withMulticall()
-                            .startingAt(Protocol.LATEST)));
+        if (!isFullNode()) {
+            chain.foundIfAbsent(
+                    machine.settings().name(),
+                    ElectionRules.STRICT,
+                    Clock.systemUTC().instant());
         }
         JsonFile.write(folder.chainJson(), ChainRecord.of(List.of(VALIDATOR)).withElections(true));
         Path config = chain.config();

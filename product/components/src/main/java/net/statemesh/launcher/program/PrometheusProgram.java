@@ -10,6 +10,7 @@ import net.statemesh.cluster.service.Service;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlMember;
 import net.statemesh.launcher.prometheus.AddressWait;
+import net.statemesh.launcher.prometheus.AlertTiming;
 import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.role.Role;
 
@@ -41,14 +42,16 @@ final class PrometheusProgram implements Program {
         List<String> masters = IntStream.range(0, ControlMember.MAX_MACHINES)
                 .mapToObj(index -> machine.addresses().controlAddress(index).toString())
                 .toList();
+        AlertTiming timing = AlertTiming.of(machine.settings());
         ProcessDefinition server = server(prometheus, address, AddressWait.before(prometheus.command(address), address))
                 .configuredBy(
-                        prometheus.config(), () -> prometheus.writeFiles(address, masters, ZoneAlerts.rules(machine)))
+                        prometheus.config(),
+                        () -> prometheus.writeFiles(address, masters, ZoneAlerts.rules(machine), timing))
                 .alsoReading(prometheus.rules())
                 .readyUnless(prometheus::problem);
         return Stream.concat(
                         Stream.of(server, ZoneAlerts.definition(machine)),
-                        ReceiverSync.alertmanager(machine.folder()).stream())
+                        ReceiverSync.alertmanager(machine.folder(), timing).stream())
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.prometheus.AlertReceiver;
 import net.statemesh.launcher.prometheus.AlertRules;
+import net.statemesh.launcher.prometheus.AlertTiming;
 import net.statemesh.launcher.prometheus.Alertmanager;
 import net.statemesh.launcher.prometheus.Notification;
 import net.statemesh.launcher.prometheus.ReceiverStore;
@@ -36,18 +37,18 @@ final class ReceiverSync {
     }
 
     /** Defines the service, if the machine has a receiver and the package. */
-    static Optional<ProcessDefinition> alertmanager(ZoneFolder folder) {
+    static Optional<ProcessDefinition> alertmanager(ZoneFolder folder, AlertTiming timing) {
         return Optional.of(new Alertmanager(folder))
                 .filter(Alertmanager::isEnabled)
                 .map(server -> ProcessDefinition.of(
                                 Alertmanager.NAME,
                                 () -> Service.of(Alertmanager.NAME, "StateMesh zone: Alertmanager", server.command()))
-                        .configuredBy(server.config(), server::writeFiles)
+                        .configuredBy(server.config(), () -> server.writeFiles(timing))
                         .alsoReading(server.certificate())
                         .readyUnless(server::problem));
     }
 
-    void follow(KubernetesClient administrator) throws IOException {
+    void follow(KubernetesClient administrator, AlertTiming timing) throws IOException {
         ReceiverStore store = new ReceiverStore(administrator);
         ReceiverStore.Status status = store.status().orElse(null);
         if (status == null) {
@@ -57,7 +58,7 @@ final class ReceiverSync {
         } else {
             boolean hasReported = status.of(rules.machine()).equals(Optional.of(ReceiverStore.READY));
             if (!status.revision().equals(appliedRevision) && !(hasReported && uses(status.revision()))) {
-                start(store.read());
+                start(store.read(), timing);
             }
             appliedRevision = status.revision();
             if (!hasReported && alertmanager.problem().isEmpty()) {
@@ -74,10 +75,11 @@ final class ReceiverSync {
                         .anyMatch(service -> service.name().equals(Alertmanager.NAME));
     }
 
-    private void start(AlertReceiver receiver) throws IOException {
+    private void start(AlertReceiver receiver, AlertTiming timing) throws IOException {
         try (Closeable _ = ControlLock.take(folder)) {
             alertmanager.use(Optional.of(receiver));
-            services.start(List.of(new HostComponent(alertmanager(folder).orElseThrow()).configure()));
+            services.start(
+                    List.of(new HostComponent(alertmanager(folder, timing).orElseThrow()).configure()));
         }
     }
 

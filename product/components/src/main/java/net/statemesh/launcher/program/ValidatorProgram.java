@@ -12,7 +12,6 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.KeyFile;
 import net.statemesh.daemon.Metrics;
-import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.OwnChain;
@@ -26,8 +25,9 @@ import net.statemesh.launcher.role.RoleOptions;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.validator.ValidatorConfig;
 import net.statemesh.validator.ValidatorProcess;
-import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.ElectionRules;
+import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.gossip.NodeKey;
 
@@ -86,6 +86,27 @@ public final class ValidatorProgram implements Program {
                                 + (validators.size() == 1 ? "" : "s")));
     }
 
+    /** Writes the genesis of a local zone's chain, if the zone has validators and the chain has not begun. */
+    public static void foundIfAbsent(Site site, ElectionRules rules) {
+        ZoneFolder folder = site.folder();
+        if (validators(site).isEmpty() || Files.exists(folder.network())) {
+            return;
+        }
+        NetworkDescription network = DevNetwork.of(
+                site.zone().name(),
+                Clock.systemUTC().instant().getEpochSecond(),
+                validators(site).stream()
+                        .map(each -> KeyFile.readOrMake(
+                                        LocalValidator.key(folder.chain().resolve(each.name())))
+                                .address())
+                        .toList(),
+                List.of(KeyFile.readOrMake(folder.accountKey()).address()),
+                site.zone().nodes().stream()
+                        .map(node -> TowerProgram.operator(site, node).address())
+                        .toList());
+        PrivateFile.write(folder.network(), NetworkFile.toJson(DevNetwork.forZone(network, DevNetwork.towers(rules))));
+    }
+
     /** What keeps running validators from their work, in their own words. */
     public static List<String> troubles(Site site) {
         return validators(site).stream()
@@ -127,7 +148,7 @@ public final class ValidatorProgram implements Program {
             ZoneFolder folder = site.folder();
             Files.createDirectories(home());
             List<ValidatorRecord> all = validators(site);
-            ensureNetwork(folder, all);
+            foundIfAbsent(site, ElectionRules.TOLERANT);
             List<String> peers = all.size() == 1
                     ? List.of()
                     : all.stream()
@@ -162,31 +183,6 @@ public final class ValidatorProgram implements Program {
                                     || RegionRecord.in(site.folder()).isPresent()
                             ? "," + site.rootAddress() + port
                             : "");
-        }
-
-        /** Once: a chain keeps its beginning. */
-        private void ensureNetwork(ZoneFolder folder, List<ValidatorRecord> all) {
-            if (Files.exists(folder.network())) {
-                return;
-            }
-            List<Address> signers = all.stream()
-                    .map(each -> KeyFile.readOrMake(key(folder.chain().resolve(each.name())))
-                            .address())
-                    .toList();
-            Address account = KeyFile.readOrMake(folder.accountKey()).address();
-            PrivateFile.write(
-                    folder.network(),
-                    NetworkFile.toJson(DevNetwork.of(
-                                    site.zone().name(),
-                                    Clock.systemUTC().instant().getEpochSecond(),
-                                    signers,
-                                    List.of(account),
-                                    site.zone().nodes().stream()
-                                            .map(node -> TowerProgram.operator(site, node)
-                                                    .address())
-                                            .toList())
-                            .withMulticall()
-                            .startingAt(Protocol.LATEST)));
         }
 
         /** The chain counts slots from its first block on, so it starts after the towers, which would otherwise miss some and be jailed. */

@@ -14,6 +14,7 @@ import net.statemesh.launcher.control.ControlRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.prometheus.AlertRules;
+import net.statemesh.launcher.prometheus.AlertTiming;
 import net.statemesh.launcher.prometheus.MonitoringWatch;
 import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.role.RoleLife;
@@ -59,7 +60,13 @@ final class ZoneAlerts {
                 AdministratorClient administrator = new AdministratorClient(folder);
                 Parts parts = new Parts()) {
             parts.keep(Daemon.start("monitoring-watch", FORESEEN, new MonitoringWatch(folder, rules.labels())));
-            parts.keep(repeat("alert-receiver", RECEIVER_INTERVAL, folder, administrator, receiver::follow));
+            parts.keep(repeat(
+                    "alert-receiver",
+                    RECEIVER_INTERVAL,
+                    folder,
+                    administrator,
+                    client -> receiver.follow(
+                            client, AlertTiming.of(ControlMachine.read(folder).settings()))));
             parts.keep(repeat("operator-alerts", OPERATOR_INTERVAL, folder, administrator, operators::deliver));
             life.untilSignalled();
         }

@@ -160,7 +160,7 @@ class BillingFailoverTest {
         assertSettled(server);
 
         BillingRecord before = BillingRecord.in(second.control().folder()).orElseThrow();
-        BillingRecord changed = new BillingRecord(BillingRecord.FORMAT, before.database(), before.pot(), false);
+        BillingRecord changed = new BillingRecord(BillingRecord.FORMAT, before.database(), before.pot(), false, null);
         changed.save(second.control().folder());
         second.ledger().synchronize(api);
         maintain();
@@ -248,7 +248,7 @@ class BillingFailoverTest {
         Machine first = lab.join(1);
         machines.add(first);
         ZoneFolder folder = first.control().folder();
-        new BillingRecord(BillingRecord.FORMAT, database, pot.pot().toJson(), true).save(folder);
+        new BillingRecord(BillingRecord.FORMAT, database, pot.pot().toJson(), true, null).save(folder);
         KeyFile.create(BillingRecord.settlerKey(folder), SETTLER, Optional.empty());
         first.plane().issueCertificates(first.control());
         first.ledger().follow(api);

@@ -29,6 +29,7 @@ import net.statemesh.daemon.Daemon;
 import net.statemesh.daemon.SmallHttpServer.Response;
 import net.statemesh.launcher.prometheus.AlertReceiver;
 import net.statemesh.launcher.prometheus.AlertRules;
+import net.statemesh.launcher.prometheus.AlertTiming;
 import net.statemesh.launcher.prometheus.Alertmanager;
 import net.statemesh.launcher.prometheus.MonitoringWatch;
 import net.statemesh.launcher.prometheus.Prometheus;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The real Prometheus and Alertmanager deliver to a webhook and a mail server on loopback. Only the checks are made up. It needs root. */
 @Tag("machines")
 class AlertChainTest {
+    private static final AlertTiming TIMING = new AlertTiming(10);
     private static final String LOOPBACK = "127.0.0.1";
     private static final String PASSWORD = "p\"ä\\ss: #{{ word }}";
 
@@ -78,7 +80,7 @@ class AlertChainTest {
         prometheus = new Prometheus(zone.folder);
         prometheus.enableIfAvailable(true, _ -> {});
         Alertmanager.installIfAvailable(true, _ -> {});
-        prometheus.writeFiles(LOOPBACK, List.of(), rules);
+        prometheus.writeFiles(LOOPBACK, List.of(), rules, TIMING);
         store = new ReceiverStore(zone.administrator);
         sync = new ReceiverSync(zone.folder, services, rules);
     }
@@ -139,7 +141,7 @@ class AlertChainTest {
 
     @Test
     void alertmanagerFollowsTheReceiverAndKeepsItSecret() throws Exception {
-        sync.follow(zone.administrator);
+        sync.follow(zone.administrator, TIMING);
         assertThat(processes).isEmpty();
         set(new AlertReceiver("1", zone.url("/broken/s3cret"), "", null));
         eventually(() -> assertThat(services.log(Alertmanager.NAME, 0).toString())
@@ -150,7 +152,7 @@ class AlertChainTest {
         set(new AlertReceiver("2", zone.url("/new"), "", null));
         eventually(() -> assertThat(zone.received).contains("/new firing Test"));
         Process running = processes.get(Alertmanager.NAME);
-        new ReceiverSync(zone.folder, services, rules).follow(zone.administrator);
+        new ReceiverSync(zone.folder, services, rules).follow(zone.administrator, TIMING);
         assertThat(running.info().user()).contains("prometheus");
         assertThat(readSilences("alertmanager/alerts")).isZero();
         assertThat(readSilences("pki/admin"))
@@ -158,7 +160,7 @@ class AlertChainTest {
                 .isPositive();
 
         store.remove();
-        sync.follow(zone.administrator);
+        sync.follow(zone.administrator, TIMING);
         assertThat(running.isAlive()).isFalse();
         assertThat(new Alertmanager(zone.folder).config()).doesNotExist();
     }
@@ -184,7 +186,7 @@ class AlertChainTest {
     private void set(AlertReceiver receiver) {
         store.set(receiver);
         eventually(() -> {
-            sync.follow(zone.administrator);
+            sync.follow(zone.administrator, TIMING);
             assertThat(store.status().orElseThrow().of("control-1")).contains(ReceiverStore.READY);
         });
     }

@@ -4,15 +4,24 @@ package net.statemesh.launcher.control;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
+import net.statemesh.client.KeyFile;
+import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.process.Command;
+import net.statemesh.machine.AtomicFile;
+import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.ElectionRules;
+import net.statemesh.validator.genesis.NetworkDescription;
+import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.node.ValidatorNode;
 import net.statemesh.validator.store.LiveCopy;
 
@@ -58,6 +67,32 @@ public record OwnChain(ZoneFolder folder) {
 
     public boolean exists() {
         return Files.exists(folder.network());
+    }
+
+    /** Writes the genesis of a chain with one validator, unless the machine has a chain. */
+    public void foundIfAbsent(String zone, ElectionRules rules, Instant now) throws IOException {
+        if (exists()) {
+            return;
+        }
+        Files.createDirectories(folder.chain(), PosixFilePermissions.asFileAttribute(AtomicFile.PROGRAM));
+        Files.createDirectories(home());
+        NetworkDescription network = DevNetwork.of(
+                zone,
+                now.getEpochSecond(),
+                List.of(KeyFile.readOrMake(validatorKey()).address()),
+                List.of(KeyFile.readOrMake(folder.accountKey()).address()));
+        PrivateFile.write(folder.network(), NetworkFile.toJson(DevNetwork.forZone(network, DevNetwork.towers(rules))));
+    }
+
+    /** Throws if the chain has begun with other rules. */
+    public void requireRules(ElectionRules wanted) {
+        if (exists() && !wanted.govern(NetworkFile.read(folder.network()))) {
+            throw new StateMeshException(
+                    LauncherErrors.ZONE_DIFFERS,
+                    "--election-rules '" + wanted
+                            + "' is not accepted, because this zone's chain began with other rules, which cannot change.",
+                    "leave out --election-rules, or create another zone");
+        }
     }
 
     /** Returns false for the full node of a shared network, which has no keys. */

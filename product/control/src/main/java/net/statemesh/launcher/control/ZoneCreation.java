@@ -8,10 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.ZoneAddresses;
+import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.checks.AddressCheck;
 import net.statemesh.launcher.billing.BillingChoice;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.validator.genesis.ElectionRules;
 
 /**
  * Creates a zone on its first control machine. On an existing control machine, it restarts what is missing and applies changed settings.
@@ -19,6 +22,7 @@ import net.statemesh.launcher.folder.ZoneFolder;
  * @param range empty for the default, or for the range of the existing zone
  * @param machineName empty for the host name, or for the name of the existing machine
  * @param changes the settings that were given, by their keys in the zone's ConfigMap; a new zone without the key {@code chain} gets its own
+ * @param electionRules those of the zone's own chain; empty for strict ones, or for those of the existing chain
  */
 public record ZoneCreation(
         String name,
@@ -27,7 +31,8 @@ public record ZoneCreation(
         boolean behindNat,
         Optional<String> machineName,
         Optional<ZoneAddresses> range,
-        Map<String, String> changes) {
+        Map<String, String> changes,
+        Optional<ElectionRules> electionRules) {
     private static final int HTTPS_PORT = 443;
     private static final int HTTP_PORT = 80;
     private static final String UDP_PORTS = "20000-20099";
@@ -50,6 +55,13 @@ public record ZoneCreation(
             new ControlBilling(billing, setup).apply(planned, changes);
             machine = planned.save(setup.install(planned, Optional.empty()));
         }
+        if (machine.record().ownChain()) {
+            new OwnChain(folder)
+                    .foundIfAbsent(
+                            name,
+                            electionRules.orElse(ElectionRules.STRICT),
+                            setup.plane().clock().instant());
+        }
         setup.plane().startApi(machine);
         return setup.plane().startZone(machine, settings -> SettingChanges.apply(settings, changes));
     }
@@ -57,11 +69,12 @@ public record ZoneCreation(
     public ZoneCreation withChain(String url) {
         Map<String, String> all = new LinkedHashMap<>(changes);
         all.put("chain", url);
-        return new ZoneCreation(name, domain, address, behindNat, machineName, range, all);
+        return new ZoneCreation(name, domain, address, behindNat, machineName, range, all, electionRules);
     }
 
     public ZoneCreation withRange(ZoneAddresses chosen) {
-        return new ZoneCreation(name, domain, address, behindNat, machineName, Optional.of(chosen), changes);
+        return new ZoneCreation(
+                name, domain, address, behindNat, machineName, Optional.of(chosen), changes, electionRules);
     }
 
     /** Throws if {@link #run} would refuse this machine or these options. It changes nothing. */
@@ -114,5 +127,13 @@ public record ZoneCreation(
         machineName.ifPresent(given -> machine.requireUnchanged("--machine", given, machine.name()));
         range.ifPresent(given -> machine.requireUnchanged(
                 "--range", given.toString(), machine.record().range()));
+        OwnChain chain = new OwnChain(machine.folder());
+        if (electionRules.isPresent() && !machine.record().ownChain() && !chain.exists()) {
+            throw new StateMeshException(
+                    ClusterErrors.BAD_OPTION,
+                    "--election-rules does not apply to this zone, which has no chain of its own.",
+                    "leave out --election-rules");
+        }
+        electionRules.ifPresent(chain::requireRules);
     }
 }

@@ -3,6 +3,7 @@ package net.statemesh.launcher.billing;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import net.statemesh.launcher.host.Host;
 import net.statemesh.payments.contract.Pot;
 import net.statemesh.postgres.Database;
 import net.statemesh.postgres.DatabaseUrl;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The billing options of {@code up} and {@code zone create}. An empty one keeps the zone's setting.
@@ -27,9 +29,25 @@ public record BillingChoice(
         Optional<Boolean> enabled,
         Optional<Boolean> sponsorsProjects,
         Optional<String> database,
-        Optional<SharedChain> sharedChain) {
+        Optional<SharedChain> sharedChain,
+        Optional<Duration> period) {
     public static final BillingChoice UNCHANGED =
-            new BillingChoice(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            new BillingChoice(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** A period outlasts the ten seconds for which a development pot accepts disputes, and by which a router can lag behind a node. */
+    private static final Duration MIN_PERIOD = Duration.ofSeconds(15);
+
+    /** Prices, their rounding and the limits of wallets are hourly, so no period may span two hours. */
+    public BillingChoice {
+        period.filter(given ->
+                        given.compareTo(MIN_PERIOD) < 0 || Duration.ofHours(1).toSeconds() % given.toSeconds() != 0)
+                .ifPresent(given -> {
+                    throw BillingErrors.invalid(
+                            "--billing-period",
+                            given.toSeconds() + "s",
+                            "a length from 15s to 1h that divides an hour, such as 15s, 1m or 20m");
+                });
+    }
 
     /** The escrow on a chain that the zone does not own, and the key that posts its roots. */
     public record SharedChain(Pot pot, SigningKey settler) {}
@@ -51,7 +69,10 @@ public record BillingChoice(
                     "--no-billing is not accepted, because this zone is billed and may hold deposits.",
                     "leave out --no-billing, or create another zone");
             refuseIf(
-                    sponsorsProjects.isPresent() || database.isPresent() || sharedChain.isPresent(),
+                    sponsorsProjects.isPresent()
+                            || database.isPresent()
+                            || sharedChain.isPresent()
+                            || period.isPresent(),
                     "billing options were given for a zone without billing.",
                     "add --billing");
             return Optional.empty();
@@ -82,7 +103,23 @@ public record BillingChoice(
                 pot,
                 sponsorsProjects
                         .or(() -> present.map(BillingRecord::sponsorsProjects))
-                        .orElse(pot.isEmpty())));
+                        .orElse(pot.isEmpty()),
+                periodSeconds(present)));
+    }
+
+    /** Holds and sealed evidence depend on the period, so it is chosen only when billing starts. */
+    private @Nullable Integer periodSeconds(Optional<BillingRecord> present) {
+        Integer wanted = period.map(given -> Math.toIntExact(given.toSeconds())).orElse(null);
+        if (present.isEmpty()) {
+            return wanted;
+        }
+        Integer stored = present.get().periodSeconds();
+        refuseIf(
+                wanted != null && !wanted.equals(stored),
+                "--billing-period '" + wanted + "s' is not accepted, because this zone's ledger began with "
+                        + (stored == null ? "the default period" : "a period of " + stored + "s") + ".",
+                "leave out --billing-period, or create another zone");
+        return stored;
     }
 
     /** Installs PostgreSQL if the planned settings need it, and stores them. */
@@ -100,9 +137,11 @@ public record BillingChoice(
 
     /** Returns the switches that pass this choice on to {@code zone create}. */
     public List<String> switches() {
-        return Stream.concat(
-                        enabled.map(on -> on ? "--billing" : "--no-billing").stream(),
-                        sponsorsProjects.map(on -> on ? "--sponsor-projects" : "--no-sponsor-projects").stream())
+        return Stream.of(
+                        enabled.map(on -> on ? "--billing" : "--no-billing"),
+                        sponsorsProjects.map(on -> on ? "--sponsor-projects" : "--no-sponsor-projects"),
+                        period.map(given -> "--billing-period=" + given.toSeconds() + "s"))
+                .flatMap(Optional::stream)
                 .toList();
     }
 

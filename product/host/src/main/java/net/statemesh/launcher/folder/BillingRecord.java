@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.folder;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,14 +9,22 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import net.statemesh.machine.AtomicFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The billing settings of a local zone or a control machine. They include a password.
  *
  * @param database the URL of the administrator's database; empty if the zone runs PostgreSQL itself
  * @param pot the escrow as JSON; empty on the zone's own development chain
+ * @param periodSeconds the period of the zone's first price list, or null for the default. It is then left out, because control machines
+ *     of different releases compare digests of this record.
  */
-public record BillingRecord(int format, String database, String pot, boolean sponsorsProjects) {
+public record BillingRecord(
+        int format,
+        String database,
+        String pot,
+        boolean sponsorsProjects,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer periodSeconds) {
     public static final int FORMAT = 1;
 
     public BillingRecord {

@@ -6,19 +6,33 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.launcher.billing.BillingChoice.ZoneChain;
 import net.statemesh.launcher.folder.BillingRecord;
+import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BillingChoiceTest {
     @TempDir
     Path root;
 
+    private static BillingChoice every(int seconds) {
+        return new BillingChoice(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(seconds)));
+    }
+
     private Optional<BillingRecord> plan(Optional<Boolean> enabled, boolean isNew, ZoneChain chain) {
-        return new BillingChoice(enabled, Optional.empty(), Optional.empty(), Optional.empty())
+        return new BillingChoice(enabled, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
                 .plan(new ZoneFolder(root), isNew, chain);
     }
 
@@ -41,9 +55,41 @@ class BillingChoiceTest {
         assertThat(root).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 12, 35, 2400, 7200})
+    void periodLastsAtLeastFifteenSecondsAndDividesAnHour(int seconds) {
+        assertThatThrownBy(() -> every(seconds)).hasMessageContainingAll("--billing-period", seconds + "s");
+    }
+
+    @Test
+    void periodIsChosenOnlyWhenBillingStarts() throws IOException {
+        ZoneFolder folder = new ZoneFolder(root);
+        assertThat(every(15).switches()).containsExactly("--billing-period=15s");
+        assertThatThrownBy(() -> every(15).plan(folder, false, ZoneChain.OWN)).hasMessageContaining("without billing");
+        every(15).plan(folder, true, ZoneChain.OWN).orElseThrow().save(folder);
+
+        assertThat(plan(Optional.empty(), false, ZoneChain.OWN))
+                .map(BillingRecord::periodSeconds)
+                .hasValue(15);
+        assertThat(every(15).plan(folder, false, ZoneChain.OWN)).isEqualTo(BillingRecord.in(folder));
+        assertThatThrownBy(() -> every(30).plan(folder, false, ZoneChain.OWN)).hasMessageContaining("a period of 15s");
+    }
+
+    @Test
+    void settingsWithoutAPeriodKeepTheDefaultAndTheirDigest() throws IOException {
+        ZoneFolder folder = new ZoneFolder(root);
+        String stored = """
+                {"format":1,"database":"","pot":"","sponsorsProjects":true}""";
+        PrivateFile.write(BillingRecord.file(folder), stored);
+
+        assertThat(Json.tree(plan(Optional.empty(), false, ZoneChain.OWN).orElseThrow()).toString()).isEqualTo(stored);
+        assertThatThrownBy(() -> every(15).plan(folder, false, ZoneChain.OWN))
+                .hasMessageContaining("the default period");
+    }
+
     @Test
     void billedZoneKeepsItsSettingsAndStaysBilled() throws IOException {
-        BillingRecord stored = new BillingRecord(1, "", "", false);
+        BillingRecord stored = new BillingRecord(1, "", "", false, null);
         stored.save(new ZoneFolder(root));
 
         assertThat(plan(Optional.empty(), false, ZoneChain.OWN)).hasValue(stored);

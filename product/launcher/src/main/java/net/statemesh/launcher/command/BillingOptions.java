@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
@@ -41,6 +42,14 @@ final class BillingOptions {
                     "File with the URL of your own PostgreSQL database for the ledger (default: the zone runs a server).")
     private @Nullable Path database;
 
+    @Option(
+            names = "--billing-period",
+            paramLabel = "TIME",
+            converter = WholeSeconds.class,
+            description =
+                    "Length of a billing period, from 15s to 1h. It must divide an hour, and cannot be changed once the zone is billed (default: 1m for a local zone, otherwise 1h).")
+    private @Nullable Duration period;
+
     /** The options for a chain that the zone does not own. */
     static final class SharedChain {
         @Option(
@@ -74,7 +83,8 @@ final class BillingOptions {
                 Optional.ofNullable(enabled),
                 Optional.ofNullable(sponsorsProjects),
                 Optional.ofNullable(database).map(file -> read("--billing-database", file)),
-                sharedChain);
+                sharedChain,
+                Optional.ofNullable(period));
     }
 
     private static String read(String option, Path file) {

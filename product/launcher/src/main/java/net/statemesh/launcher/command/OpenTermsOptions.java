@@ -58,7 +58,7 @@ final class OpenTermsOptions {
             names = "--challenge-interval",
             paramLabel = "TIME",
             converter = WaitOptions.Converter.class,
-            description = "Mean time between the challenges of a node (initially 1h).")
+            description = "Mean time between the challenges of a node, from 5s to 24h (initially 1h).")
     private @Nullable Duration challengeInterval;
 
     @Option(

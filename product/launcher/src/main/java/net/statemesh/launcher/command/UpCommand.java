@@ -27,6 +27,7 @@ import net.statemesh.launcher.up.Progress;
 import net.statemesh.launcher.up.Up;
 import net.statemesh.launcher.up.UpOptions;
 import net.statemesh.launcher.up.UpResult;
+import net.statemesh.validator.genesis.ElectionRules;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,6 +114,16 @@ public final class UpCommand implements Callable<Integer> {
                             + " Otherwise such a node runs one project only (default: the zone's current setting; off for a new zone).")
     private @Nullable Boolean allowUnisolated;
 
+    @Option(
+            names = "--election-rules",
+            paramLabel = "RULES",
+            description =
+                    "tolerant keeps a node elected with one proof in an epoch, and strict needs more than half of the epoch without a gap, as in production. It cannot be changed later (default: tolerant).")
+    private @Nullable ElectionRules electionRules;
+
+    @Mixin
+    private final AlertDelayOption alertDelay = new AlertDelayOption();
+
     @Mixin
     private final EdgeOptions edge = new EdgeOptions();
 
@@ -153,7 +164,7 @@ public final class UpCommand implements Callable<Integer> {
                     .forEach(
                             option -> InapplicableOptions.reject(command, "--engine kubernetes", option.longestName()));
         } else {
-            InapplicableOptions.reject(command, "the embedded engine", "--binaries");
+            InapplicableOptions.reject(command, "the embedded engine", "--binaries", AlertDelayOption.NAME);
         }
         Optional<LocalRegion> planned = plan(up, folder, progress);
         RootOnly.require(session, command);
@@ -221,7 +232,9 @@ public final class UpCommand implements Callable<Integer> {
                 Optional.ofNullable(elections),
                 Optional.ofNullable(domain),
                 edge.given(),
-                Optional.ofNullable(allowUnisolated));
+                Optional.ofNullable(allowUnisolated),
+                Optional.ofNullable(electionRules),
+                alertDelay.given());
     }
 
     private static OptionalInt optional(@Nullable Integer value) {

@@ -19,6 +19,7 @@ import net.statemesh.launcher.chain.NetworkOption;
 import net.statemesh.launcher.control.ControlLock;
 import net.statemesh.launcher.control.ZoneCreation;
 import net.statemesh.launcher.folder.ZoneFolder;
+import net.statemesh.validator.genesis.ElectionRules;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +86,16 @@ public final class ZoneCreateCommand implements Callable<Integer> {
                     "Admit nodes whose runc or containerd has known container escapes. A new zone refuses them by default.")
     private @Nullable Boolean allowVulnerableRuntimes;
 
+    @Option(
+            names = "--election-rules",
+            paramLabel = "RULES",
+            description =
+                    "For the zone's own chain: strict jails a node that proves at most half of an epoch without a gap, and tolerant only one without any proof. It cannot be changed later (default: strict).")
+    private @Nullable ElectionRules electionRules;
+
+    @Mixin
+    private final AlertDelayOption alertDelay = new AlertDelayOption();
+
     @Mixin
     private final EdgeOptions edge = new EdgeOptions();
 
@@ -109,6 +120,9 @@ public final class ZoneCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (electionRules != null) {
+            InapplicableOptions.reject(command, "a zone with --election-rules", "--chain", "--no-chain", "--network");
+        }
         ZoneCreation creation = new ZoneCreation(
                 name,
                 domain,
@@ -116,7 +130,8 @@ public final class ZoneCreateCommand implements Callable<Integer> {
                 self.behindNat,
                 self.name(),
                 Optional.ofNullable(range).map(text -> ZoneAddresses.parse("--range", text)),
-                givenSettings());
+                givenSettings(),
+                Optional.ofNullable(electionRules));
         ZoneFolder folder = ControlOptions.folder(session, command);
         try (Closeable _ = ControlLock.take(folder)) {
             NetworkOption.Plan plan = network.register(
@@ -149,6 +164,9 @@ public final class ZoneCreateCommand implements Callable<Integer> {
         if (allowVulnerableRuntimes != null) {
             given.put(ZoneSettings.REFUSE_VULNERABLE_RUNTIMES, Boolean.toString(!allowVulnerableRuntimes));
         }
+        alertDelay
+                .given()
+                .ifPresent(delay -> given.put(ZoneSettings.ALERT_DELAY_SECONDS, Long.toString(delay.toSeconds())));
         return given;
     }
 }

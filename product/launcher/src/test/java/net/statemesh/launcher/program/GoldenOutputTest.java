@@ -167,7 +167,8 @@ class GoldenOutputTest {
     }
 
     private static void enableBillingAndRegion(ZoneFolder folder) throws IOException {
-        new BillingRecord(BillingRecord.FORMAT, "postgresql://billing:secret@127.0.0.1/ledger", "", true).save(folder);
+        new BillingRecord(BillingRecord.FORMAT, "postgresql://billing:secret@127.0.0.1/ledger", "", true, null)
+                .save(folder);
         RegionRecord.write(folder, "r", List.of());
     }
 

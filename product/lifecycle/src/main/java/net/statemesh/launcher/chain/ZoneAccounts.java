@@ -106,7 +106,8 @@ final class ZoneAccounts {
                 given.enabled(),
                 given.sponsorsProjects(),
                 given.database(),
-                given.sharedChain().or(() -> newPot));
+                given.sharedChain().or(() -> newPot),
+                given.period());
     }
 
     /** Stores the keys before they get a role or money. Each step is left out if it is done, so an interrupted command resumes. */

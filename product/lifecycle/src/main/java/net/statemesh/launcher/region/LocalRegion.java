@@ -189,7 +189,9 @@ public final class LocalRegion {
                 Optional.empty(),
                 Optional.of(zone.domain()),
                 edge,
-                options.allowUnisolated());
+                options.allowUnisolated(),
+                Optional.empty(),
+                options.alertDelay());
     }
 
     /** {@code local-1} is followed by {@code local-2}, and {@code demo} by {@code demo-2}. */

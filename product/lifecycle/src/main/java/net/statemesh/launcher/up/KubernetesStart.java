@@ -28,6 +28,7 @@ import net.statemesh.launcher.cgroup.ZoneCgroups;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.control.ControlComponent;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.folder.BillingRecord;
 import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.EdgeFile;
@@ -75,6 +76,7 @@ final class KubernetesStart {
     private final List<NamespaceMachine> machines;
     private final NamespaceMachine control;
     private final Optional<LocalNetwork> network;
+    private final UpOptions options;
 
     /** Work on one machine. */
     interface Task<T> {
@@ -86,7 +88,9 @@ final class KubernetesStart {
             ZoneRecord zone,
             Optional<Path> binaries,
             Optional<LocalNetwork> network,
+            UpOptions options,
             Progress progress) {
+        this.options = options;
         this.network = network;
         this.folder = folder;
         this.zone = zone;
@@ -120,7 +124,7 @@ final class KubernetesStart {
             network.get().found(zone, progress);
         }
         control.boot();
-        create(hasChain, billing);
+        create(created, hasChain, billing);
         export(created, hasChain);
         if (network.isPresent()) {
             network.get().sponsor(created, rpcUrl());
@@ -157,7 +161,7 @@ final class KubernetesStart {
         }
     }
 
-    private void create(boolean hasChain, BillingChoice billing) throws IOException {
+    private void create(ZoneFolder created, boolean hasChain, BillingChoice billing) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "zone",
                 "create",
@@ -175,7 +179,10 @@ final class KubernetesStart {
         command.addAll(billing.switches());
         if (network.isPresent()) {
             command.addAll(networkOptions(network.get(), billing));
+        } else if (hasChain && (options.electionRules().isPresent() || !new OwnChain(created).exists())) {
+            command.add("--election-rules=" + options.rulesOfNewChain());
         }
+        options.alertDelay().ifPresent(delay -> command.add("--alert-delay=" + delay.toSeconds() + "s"));
         try {
             install(control, command);
         } finally {

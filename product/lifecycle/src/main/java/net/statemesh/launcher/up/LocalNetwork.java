@@ -27,8 +27,8 @@ import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 import net.statemesh.validator.NetworkFiles;
-import net.statemesh.validator.core.Protocol;
 import net.statemesh.validator.genesis.DevNetwork;
+import net.statemesh.validator.genesis.ElectionRules;
 import net.statemesh.validator.genesis.NetworkAccess;
 import net.statemesh.validator.genesis.NetworkDescription;
 import net.statemesh.validator.genesis.NetworkFile;
@@ -40,8 +40,9 @@ import net.statemesh.validator.gossip.PeerAddress;
  * and that zone's account owns all zones.
  *
  * @param first the folder of the first zone
+ * @param rules apply if the network has no genesis yet
  */
-record LocalNetwork(ZoneFolder first, int validators) {
+record LocalNetwork(ZoneFolder first, int validators, ElectionRules rules) {
     /** The name of the network and of its region. */
     static final String NAME = "local";
 
@@ -77,7 +78,7 @@ record LocalNetwork(ZoneFolder first, int validators) {
                     "--no-elections is not accepted, because the zones of a network always have elections.",
                     "leave out --no-elections");
         }
-        return wanted == 0 ? Optional.empty() : Optional.of(new LocalNetwork(first, wanted));
+        return wanted == 0 ? Optional.empty() : Optional.of(new LocalNetwork(first, wanted, options.rulesOfNewChain()));
     }
 
     /** Founds the network or resumes its founding, with the commands that its founders would run. */
@@ -143,9 +144,7 @@ record LocalNetwork(ZoneFolder first, int validators) {
         AtomicFile.makeFolder(first.chain());
         NetworkFiles.write(
                 first.network(),
-                network.with(network.rules(), DevNetwork.towers(SLOT_SECONDS, MIN_EPOCH_SLOTS))
-                        .withMulticall()
-                        .startingAt(Protocol.LATEST),
+                DevNetwork.forZone(network, DevNetwork.towers(rules, SLOT_SECONDS, MIN_EPOCH_SLOTS)),
                 new NetworkAccess(peers, null));
     }
 

@@ -21,6 +21,7 @@ import net.statemesh.launcher.component.Product;
 import net.statemesh.launcher.component.Site;
 import net.statemesh.launcher.containerd.RuntimeExecutables;
 import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.control.OwnChain;
 import net.statemesh.launcher.down.Down;
 import net.statemesh.launcher.down.Purge;
 import net.statemesh.launcher.folder.BillingRecord;
@@ -45,6 +46,7 @@ import net.statemesh.launcher.preflight.RequiredPackage;
 import net.statemesh.launcher.program.NodeShare;
 import net.statemesh.launcher.program.RegistryProgram;
 import net.statemesh.launcher.program.Renewal;
+import net.statemesh.launcher.program.ValidatorProgram;
 import net.statemesh.launcher.prometheus.Prometheus;
 import net.statemesh.launcher.supervisor.SupervisorProcess;
 
@@ -177,7 +179,8 @@ public final class Up {
         if (addsBridge) {
             DevBridge.enable(folder.root());
         }
-        List<String> nodes = new KubernetesStart(folder, zone, binaries, network, progress).run(elections, billing);
+        List<String> nodes =
+                new KubernetesStart(folder, zone, binaries, network, options, progress).run(elections, billing);
         HostBridge.start(new Site(folder, zone), searchPath(), progress, clock);
         Readiness readiness = new Readiness(folder, List.of(), clock, what -> progress.doing("waiting", what));
         return new UpResult(
@@ -192,6 +195,7 @@ public final class Up {
     private UpResult locked(Work work) throws IOException {
         check();
         ZonePlan.checkEmpty(folder);
+        options.electionRules().ifPresent(new OwnChain(folder)::requireRules);
         boolean fresh = !Files.exists(folder.root());
         Optional<Person> person = Person.behindRoot(environment.variables());
         if (person.isPresent()) {
@@ -352,6 +356,7 @@ public final class Up {
             DevBridge.enable(folder.root());
         }
         new Prometheus(folder).enableIfAvailable(options.install(), text -> progress.doing("metrics", text));
+        ValidatorProgram.foundIfAbsent(new Site(folder, zone), options.rulesOfNewChain());
         preparation.prepare(new Site(folder, zone));
         new Renewal(folder, clock).run(zone);
         return zone;

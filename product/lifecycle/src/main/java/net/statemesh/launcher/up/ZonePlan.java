@@ -58,6 +58,11 @@ final class ZonePlan {
                         "names of a-z, A-Z, 0-9, '-', '_' and '.', at most 63 characters each");
             }
         }
+        options.electionRules().ifPresent(rules -> {
+            if (!options.elections().orElse(true) || options.validators().equals(OptionalInt.of(0))) {
+                throw bad("--election-rules", rules.toString(), "only for a zone with elections");
+            }
+        });
         checkPort("--https-port", options.httpsPort());
         checkPort("--http-port", options.httpPort());
         int https = options.httpsPort().orElse(DEFAULT_HTTPS_PORT);

@@ -128,8 +128,8 @@ class ControlPlaneTest {
 
     @Test
     void repeatedCreateCannotChangeTheDomain() {
-        ZoneCreation creation =
-                new ZoneCreation("z", "other.test", "192.0.2.1", false, Optional.empty(), Optional.empty(), Map.of());
+        ZoneCreation creation = new ZoneCreation(
+                "z", "other.test", "192.0.2.1", false, Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
         MachineSetup setup = new MachineSetup(TestMachines.plane(root, CREATED), Optional.of(root), false);
 
         assertThatThrownBy(() -> creation.run(machine.folder(), setup, BillingChoice.UNCHANGED))

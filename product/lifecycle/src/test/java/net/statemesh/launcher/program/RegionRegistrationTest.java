@@ -143,7 +143,8 @@ class RegionRegistrationTest {
                             false,
                             Optional.empty(),
                             Optional.empty(),
-                            Map.of("chain", rpc)),
+                            Map.of("chain", rpc),
+                            Optional.empty()),
                     new MachineSetup(TestMachines.plane(root, Instant.now()), Optional.empty(), false),
                     BillingChoice.UNCHANGED);
             return 0;

@@ -18,13 +18,23 @@ public record AlertRules(String zone, String machine, int healthPort) {
         }
     }
 
+    /** Returns the shipped rules with the zone's delays. */
+    static String text(AlertTiming timing) throws IOException {
+        String text = text();
+        for (Map.Entry<String, Integer> alert : timing.pendingSeconds().entrySet()) {
+            text = text.replaceFirst(
+                    "(?s)(- alert: " + alert.getKey() + "\n.*? for:) \\w+", "$1 " + alert.getValue() + "s");
+        }
+        return text;
+    }
+
     /** Returns the labels that every alert of this machine has. */
     public Map<String, String> labels() {
         return Map.of("zone", zone, "machine", machine);
     }
 
     /** Returns the rest of {@code prometheus.yml}, which continues the list of scrape jobs. */
-    String configuration() {
+    String configuration(AlertTiming timing) {
         return """
                   - job_name: health
                     static_configs: [{targets: ['127.0.0.1:%d']}]
@@ -39,8 +49,8 @@ public record AlertRules(String zone, String machine, int healthPort) {
                 rule_files: [%s]
                 global:
                   scrape_interval: 10s
-                  evaluation_interval: 10s
+                  evaluation_interval: %ds
                   external_labels: {zone: '%s', machine: '%s'}
-                """.formatted(healthPort, Alertmanager.TARGETS, FILE, zone, machine);
+                """.formatted(healthPort, Alertmanager.TARGETS, FILE, timing.evaluationSeconds(), zone, machine);
     }
 }

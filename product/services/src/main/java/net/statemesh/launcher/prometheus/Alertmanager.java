@@ -99,12 +99,12 @@ public record Alertmanager(ZoneFolder folder) {
         return home().file(CERTIFICATE);
     }
 
-    public void writeFiles() throws IOException {
+    public void writeFiles(AlertTiming timing) throws IOException {
         for (String name : List.of(AUTHORITY, CERTIFICATE, KEY)) {
             home().write(name, Files.readString(new Prometheus(folder).home().file(name)));
         }
         home().requireClientsOf("alerts-ca", "alerts");
-        home().write("alertmanager.yml", AlertmanagerConfig.of(receiver().orElseThrow()));
+        home().write("alertmanager.yml", AlertmanagerConfig.of(receiver().orElseThrow(), timing));
     }
 
     /** Returns the command, which root runs. */

@@ -19,7 +19,7 @@ final class AlertmanagerConfig {
     private AlertmanagerConfig() {}
 
     /** Alertmanager remembers notifications by the receiver's name, so a new receiver needs a new name to get the alerts that already fire. */
-    static String of(AlertReceiver receiver) {
+    static String of(AlertReceiver receiver, AlertTiming timing) {
         String alerts = "alerts-" + receiver.revision();
         String notices = "notices-" + receiver.revision();
         boolean hasHeartbeat = !receiver.heartbeat().isEmpty();
@@ -32,15 +32,21 @@ final class AlertmanagerConfig {
                 route:
                   receiver: %s
                   group_by: [zone, alertname, check]
-                  group_wait: 5s
-                  group_interval: 30s
+                  group_wait: %ds
+                  group_interval: %ds
                   repeat_interval: 12h
                   routes:
                     - {matchers: [alertname=Test], receiver: %s, group_wait: 0s}
-                    - {matchers: [alertname=Watchdog], receiver: %s, group_wait: 0s, repeat_interval: %s}
+                    - {matchers: [alertname=Watchdog], receiver: %s, group_wait: 0s, group_interval: 30s, repeat_interval: %s}
                 receivers: %s
                 """.formatted(
-                        alerts, notices, hasHeartbeat ? "heartbeat" : notices, hasHeartbeat ? "50s" : "24h", receivers);
+                        alerts,
+                        timing.groupWaitSeconds(),
+                        timing.groupIntervalSeconds(),
+                        notices,
+                        hasHeartbeat ? "heartbeat" : notices,
+                        hasHeartbeat ? "50s" : "24h",
+                        receivers);
     }
 
     private static ObjectNode receiver(

@@ -72,11 +72,12 @@ public record Prometheus(ZoneFolder folder) {
     }
 
     /** Also configures the alerting rules. */
-    public void writeFiles(String address, List<String> masters, AlertRules rules) throws IOException {
+    public void writeFiles(String address, List<String> masters, AlertRules rules, AlertTiming timing)
+            throws IOException {
         home().create();
-        home().write(AlertRules.FILE, AlertRules.text());
+        home().write(AlertRules.FILE, AlertRules.text(timing));
         new Alertmanager(folder).preparePrometheus();
-        writeFiles(address, masters, rules.configuration());
+        writeFiles(address, masters, rules.configuration(timing));
     }
 
     private void writeFiles(String address, List<String> masters, String alerting) throws IOException {

@@ -18,7 +18,7 @@ class AlertmanagerConfigTest {
     void startTlsIsRequiredUnlessTheServerIsLocalOrBeginsWithTls(String server, boolean isRequired) {
         AlertReceiver.Email email =
                 new AlertReceiver.Email(List.of("a@example.test"), "b@example.test", server, "", "");
-        assertThat(AlertmanagerConfig.of(new AlertReceiver("1", "", "", email)))
+        assertThat(AlertmanagerConfig.of(new AlertReceiver("1", "", "", email), AlertTiming.DEFAULT))
                 .contains("\"require_tls\":" + isRequired);
     }
 }

@@ -15,7 +15,7 @@ final class BillingJourney extends Journey implements Journey.WithFinish {
     private static final long DEPOSIT_MICROS = 20_000_000;
 
     /** This pays for one replica for many billing periods, but not for a thousand replicas for one. */
-    private static final long HEADROOM_MICROS = 5_000;
+    private static final long HEADROOM_MICROS = 2_500;
 
     private Wallet wallet;
     private long spentMicros;

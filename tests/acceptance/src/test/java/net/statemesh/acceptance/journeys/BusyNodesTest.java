@@ -24,7 +24,7 @@ class BusyNodesTest {
     @Test
     @Timeout(2400)
     void noNodeIsJailedOrDeclaredDeadWhileCustomersUseAllCores() throws IOException {
-        try (Setup setup = Setup.startOrBorrow()) {
+        try (Setup setup = Setup.startOrBorrow("--election-rules=strict")) {
             setup.awaitAllElected();
             Customer customer = setup.customer(Capability.TOWERS);
             customer.register();

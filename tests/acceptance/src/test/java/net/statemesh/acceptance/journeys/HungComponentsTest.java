@@ -29,8 +29,8 @@ class HungComponentsTest {
     private static final Duration ALERTED_WITHIN = Duration.ofMinutes(3);
     /** A node that was jailed meanwhile must serve its sentence. */
     private static final Duration RECOVERED_WITHIN = Duration.ofMinutes(10);
-    /** Longer than a failing check needs to reach the webhook. */
-    private static final Duration QUIET_FOR = Duration.ofSeconds(90);
+    /** Longer than a failing check needs to reach the webhook, with the alert delay that {@link Setup} chooses. */
+    private static final Duration QUIET_FOR = Duration.ofSeconds(60);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 

@@ -44,9 +44,6 @@ abstract class JourneyRun {
             return;
         }
         if (!setup.zone().exists()) {
-            if (engine == Engine.KUBERNETES && selected.size() > 1) {
-                LenientGenesis.write(setup.zone().folder());
-            }
             Journeys.timed("the zone is up", () -> setup.up(options));
         }
         journeys.prepare();

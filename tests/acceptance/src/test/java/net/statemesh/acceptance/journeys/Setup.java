@@ -34,6 +34,11 @@ final class Setup implements AutoCloseable {
     /** One command starts the zone for the first time and again after {@code down}. */
     private static final List<String> OPTIONS = List.of("--bare", "--billing");
 
+    /** A new zone gets these settings, and keeps them. Only a control machine raises alerts. */
+    private static final Map<Engine, List<String>> SHORT_WAITS = Map.of(
+            Engine.EMBEDDED, List.of("--billing-period=15s"),
+            Engine.KUBERNETES, List.of("--billing-period=15s", "--alert-delay=10s"));
+
     private static final int LOG_LINES = 25;
 
     private final EmbeddedZone zone;
@@ -88,8 +93,14 @@ final class Setup implements AutoCloseable {
     }
 
     void up(String... options) {
-        String[] all = Journey.words(OPTIONS, options);
+        String[] all = Journey.words(OPTIONS, Journey.words(shortWaits(), options));
         zone.up(engine == Engine.KUBERNETES ? EmbeddedZone.onKubernetes(all) : all);
+    }
+
+    /** The last release does not have these options. */
+    private List<String> shortWaits() {
+        boolean isNew = Files.notExists(zone.folder().resolve("zone.json"));
+        return isNew && admin().program().equals(Shell.statemesh()) ? SHORT_WAITS.get(engine) : List.of();
     }
 
     EmbeddedZone zone() {
