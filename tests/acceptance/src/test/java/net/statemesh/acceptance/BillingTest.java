@@ -35,7 +35,7 @@ class BillingTest extends ZoneSubjects<EmbeddedZone> {
         assertThat(zone().owner().ok("bill", "link", key())).contains("Funded").doesNotContain("the zone pays");
         assertThat(zone().statemesh("bill", "credit", "5", "--reason=gift").err())
                 .contains("SM-BILLING-005");
-        zone().owner().ok("bill", "limit", "0.001");
+        zone().owner().ok("bill", "limit", "0.0005");
         assertThat(zone().statemesh("apps", "scale", Zone.EXAMPLE, "1000").err())
                 .contains("SM-BILLING-010");
         zone().owner().ok("bill", "limit", "none");

@@ -82,7 +82,9 @@ class BillingChoiceTest {
                 {"format":1,"database":"","pot":"","sponsorsProjects":true}""";
         PrivateFile.write(BillingRecord.file(folder), stored);
 
-        assertThat(Json.tree(plan(Optional.empty(), false, ZoneChain.OWN).orElseThrow()).toString()).isEqualTo(stored);
+        assertThat(Json.tree(plan(Optional.empty(), false, ZoneChain.OWN).orElseThrow())
+                        .toString())
+                .isEqualTo(stored);
         assertThatThrownBy(() -> every(15).plan(folder, false, ZoneChain.OWN))
                 .hasMessageContaining("the default period");
     }
