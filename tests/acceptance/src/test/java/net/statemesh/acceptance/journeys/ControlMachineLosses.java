@@ -26,7 +26,9 @@ final class ControlMachineLosses extends NetworkJourney {
             "PGPASSWORD=$(cat /var/lib/statemesh/zone/postgres/password) psql -XAt -h 127.0.0.1 -p 15430 -U billing"
                     + " -c \"select count(*) from pg_stat_replication where state = 'streaming'\"";
     private static final long MILLICORES = 250;
-    private static final Duration PERIOD = Duration.ofMinutes(1);
+    /** Every full minute is also the start of a billing period. */
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
     private static final int CONTROL_WEIGHT = 300;
 
     /** A machine that is cut off keeps restarting its services, which would starve the two that have the quorum. */
@@ -92,7 +94,7 @@ final class ControlMachineLosses extends NetworkJourney {
                     .hasSize(3));
         }
         replica = replica();
-        steadySince = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(PERIOD);
+        steadySince = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(MINUTE);
     }
 
     @Override

@@ -70,9 +70,10 @@ abstract class NetworkJourney extends Journey implements Journey.WithFinish {
 
     /** Recomputes the bill from the signed usage records, and compares it with the root on the chain. */
     final void awaitVerifiedBill(Customer login, long micros) {
-        eventually(() -> assertThat(json(login.actor(), "bill", "verify", "--from=2020-01-01", "--rpc=" + rpc)
-                        .at("/wallets/0/verifiedMicros")
-                        .asLong())
+        eventually(() -> assertThat(
+                        json(login.actor(), "bill", "verify", "--from=2020-01-01", "--periods=1000", "--rpc=" + rpc)
+                                .at("/wallets/0/verifiedMicros")
+                                .asLong())
                 .isGreaterThanOrEqualTo(micros));
     }
 
