@@ -75,7 +75,7 @@ public final class EmbeddedZone implements Zone {
         List<Integer> ports = exists() ? savedPorts() : FreePorts.several(2);
         httpsPort = ports.getFirst();
         httpPort = ports.getLast();
-        String script = successor.isPresent() ? "read -r _" : isBorrowed ? "read -r _; rm -rf \"$3\"" : PURGE;
+        String script = successor.isPresent() ? "true" : isBorrowed ? "read -r _; rm -rf \"$3\"" : PURGE;
         purge = Companion.script(Path.of("/dev/null"), script, Shell.statemesh(), folder.toString(), home.toString());
     }
 
