@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 class RouterInheritedGuardsTest extends RoutedTest {
     private static final String ANN =
             "ann:" + OpenBSDBCrypt.generate("2y", "open sesame".toCharArray(), new byte[16], 4);
+    private static final String LOGIN = "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:open sesame".getBytes(StandardCharsets.UTF_8));
 
     private RawClient connectToShopWith(String rules) {
         int port = fixture.backend(Backend.echoing()).port();
@@ -33,13 +34,22 @@ class RouterInheritedGuardsTest extends RoutedTest {
     @Test
     void passwordIsInheritedOnItsPathAndOwnRulesStay() {
         RawClient client = connectToShopWith("{requestHeaders: {set: {'X-Own': 'kept'}}}");
-        String login = Base64.getEncoder().encodeToString("ann:open sesame".getBytes(StandardCharsets.UTF_8));
 
         assertThat(client.ask("GET", "/").status()).isEqualTo(200);
         assertThat(client.ask("GET", "/%41dmin").status()).isEqualTo(401);
-        assertThat(client.ask("GET", "/admin/users", "Authorization: Basic " + login)
+        assertThat(client.ask("GET", "/admin/users", LOGIN)
                         .body())
                 .contains("/admin/users", "X-Forwarded-User: ann", "X-Own: kept");
+    }
+
+    @Test
+    void rightPasswordDoesNotAdmitAnUnlistedAddress() {
+        int port = fixture.backend(Backend.echoing()).port();
+        fixture.serve(
+                RouterFixture.claim(RouterFixture.SHOP, "/", ruled("{allowFrom: ['203.0.113.0/24']}"), port),
+                RouterFixture.claim(RouterFixture.SHOP, "/admin", ruled("{basicAuth: ['" + ANN + "']}"), port));
+
+        assertThat(fixture.connect().ask("GET", "/admin/", LOGIN).status()).isEqualTo(403);
     }
 
     @Test

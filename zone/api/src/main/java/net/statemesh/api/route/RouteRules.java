@@ -137,12 +137,16 @@ public record RouteRules(
 
     /** These rules with the address list, the client CAs and the users of {@code other}. */
     public RouteRules withGuardOf(RouteRules other) {
+        return withGuard(other.allowFrom, other.clientAuthority, other.basicAuth);
+    }
+
+    private RouteRules withGuard(List<String> addresses, @Nullable String authority, List<String> users) {
         return new RouteRules(
-                other.allowFrom,
+                addresses,
                 limits,
                 timeoutSeconds,
-                other.clientAuthority,
-                other.basicAuth,
+                authority,
+                users,
                 requestHeaders,
                 responseHeaders,
                 redirect,
@@ -157,12 +161,20 @@ public record RouteRules(
                 publicAccess);
     }
 
+    /** These rules with each kind of guard that they lack taken from {@code outer}. */
+    public RouteRules inheriting(RouteRules outer) {
+        return withGuard(
+                allowFrom.isEmpty() ? outer.allowFrom : allowFrom,
+                clientAuthority == null ? outer.clientAuthority : clientAuthority,
+                basicAuth.isEmpty() ? outer.basicAuth : basicAuth);
+    }
+
     /**
      * Whether a route with these rules inherits the access restrictions (guards) of other routes to the same backend. A
      * redirect does not, because it never reaches the backend.
      */
     public boolean inheritsGuards() {
-        return !restrictsAccess() && redirect == null && !Boolean.TRUE.equals(publicAccess);
+        return redirect == null && !Boolean.TRUE.equals(publicAccess);
     }
 
     /** Whether clients need a password, a certificate or an allowed address. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import net.statemesh.api.route.Refused;
@@ -19,15 +18,6 @@ import net.statemesh.ingress.rules.CanonicalPath;
  *     the routes that inherit from it
  */
 record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, RouteRules rules) {
-    /**
-     * Among guards on the same path, one that can be inherited comes first. The text decides the rest, so that all
-     * routers agree.
-     */
-    static final Comparator<BackendGuard> MOST_SPECIFIC_FIRST = Comparator.comparingInt(BackendGuard::specificity)
-            .thenComparing(BackendGuard::isPortable)
-            .reversed()
-            .thenComparing(guard -> guard.rules.toString());
-
     static BackendGuard of(HostPaths.Claimed route) {
         RouteRules guard = RouteRules.NONE.withGuardOf(route.rules());
         if (!route.isHttp()) {
@@ -42,7 +32,7 @@ record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, Route
                 guard);
     }
 
-    static CanonicalPath canonical(String configured) {
+    private static CanonicalPath canonical(String configured) {
         return CanonicalPath.ofConfigured(RoutePath.onTheWire(configured, false));
     }
 
@@ -55,23 +45,35 @@ record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, Route
         return exact ? other.exact && path.equals(other.path) : isWithin(other.path, path);
     }
 
-    static boolean isWithin(CanonicalPath inner, CanonicalPath outer) {
+    private static boolean isWithin(CanonicalPath inner, CanonicalPath outer) {
         List<String> prefix = outer.segments();
         return inner.segments().size() >= prefix.size()
                 && inner.segments().subList(0, prefix.size()).equals(prefix);
     }
 
-    /**
-     * A client certificate is requested in the handshake of a whole host, so another host cannot ask for it on one
-     * path.
-     */
-    boolean isPortable() {
-        return rules.restrictsAccess() && rules.clientAuthority() == null;
+    /** Equal for guards on the same paths. */
+    List<Object> place() {
+        return List.of(path, exact);
     }
 
-    /** The claim of an open route with this guard added, or refused if the guard cannot be carried over. */
-    ApplicationRoutes.PathClaim appliedTo(HostPaths.Claimed open) {
-        if (!isPortable() || !(open.isHttp() || rules.basicAuth().isEmpty())) {
+    boolean isRefused() {
+        return !rules.restrictsAccess();
+    }
+
+    BackendGuard with(RouteRules others) {
+        return new BackendGuard(path, exact, match, others);
+    }
+
+    /**
+     * The claim of a route with this guard in place of its own, or refused if the guard cannot be carried over.
+     *
+     * @param hasCertificates whether the route's host requests client certificates, which happens in the handshake
+     *     and so cannot be added for one path
+     */
+    ApplicationRoutes.PathClaim appliedTo(HostPaths.Claimed open, boolean hasCertificates) {
+        if (isRefused()
+                || (rules.clientAuthority() != null && !hasCertificates)
+                || !(open.isHttp() || rules.basicAuth().isEmpty())) {
             return closed(open);
         }
         Handling own = open.handling();

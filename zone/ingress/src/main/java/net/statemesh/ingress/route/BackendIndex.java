@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,11 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.ingress.BackendIds;
-import net.statemesh.api.route.RequestMatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the guards on each backend and the objects whose open routes lead to it. A change rebuilds other hosts only
+ * Knows the guards on each backend and the objects whose routes would inherit them. A change rebuilds other hosts only
  * when a backend gains or loses a distinct guard, and then only the hosts of that backend. Applications without guards
  * take no space here. Used by one thread.
  */
@@ -25,18 +23,18 @@ final class BackendIndex {
     /** Each guard with the number of routes that have it. */
     private final Map<Backend, Map<BackendGuard, Integer>> guards = new HashMap<>();
 
-    private final Map<Backend, Set<String>> openIngresses = new HashMap<>();
+    private final Map<Backend, Set<String>> inheritingIngresses = new HashMap<>();
 
     /** Returns the keys of the objects whose inherited guards may have changed. */
     Set<String> replace(@Nullable ApplicationRoutes old, @Nullable ApplicationRoutes now) {
         if (old != null) {
-            openBackends(old)
-                    .forEach(backend -> openIngresses.computeIfPresent(
+            inheritedBackends(old)
+                    .forEach(backend -> inheritingIngresses.computeIfPresent(
                             backend, (_, keys) -> keys.remove(old.key()) && keys.isEmpty() ? null : keys));
         }
         if (now != null) {
-            openBackends(now)
-                    .forEach(backend -> openIngresses
+            inheritedBackends(now)
+                    .forEach(backend -> inheritingIngresses
                             .computeIfAbsent(backend, _ -> new HashSet<>())
                             .add(now.key()));
         }
@@ -58,50 +56,21 @@ final class BackendIndex {
         }
         Set<String> affected = new HashSet<>();
         for (Backend backend : changed) {
-            affected.addAll(openIngresses.getOrDefault(backend, Set.of()));
+            affected.addAll(inheritingIngresses.getOrDefault(backend, Set.of()));
             BackendIds.applicationOf(backend.id())
                     .ifPresent(name -> affected.add(ApplicationRoutes.key(backend.project(), name)));
         }
         return affected;
     }
 
-    /** The guards that a route inherits, most specific first. {@code host} has all routes of its host. */
-    List<BackendGuard> inheritedBy(HostPaths.Claimed route, List<HostPaths.Claimed> host) {
-        if (guards.isEmpty() || !route.inheritsGuards()) {
-            return List.of();
-        }
-        return route.backends().stream()
-                .flatMap(id -> guards.getOrDefault(new Backend(route.by().project(), id), Map.of()).keySet().stream())
-                .distinct()
-                .filter(guard -> host.stream().noneMatch(neighbor -> settles(neighbor, guard, route)))
-                .sorted(BackendGuard.MOST_SPECIFIC_FIRST)
-                .toList();
-    }
-
-    /**
-     * Whether a guarded route of the same host takes the place of {@code guard}. Either it guards the same paths, which
-     * {@link Guards} then protects, or the open route lies below it and is a deliberate exception.
-     */
-    private static boolean settles(HostPaths.Claimed neighbor, BackendGuard guard, HostPaths.Claimed open) {
-        if (!neighbor.passesOnGuard() || Collections.disjoint(neighbor.backends(), open.backends())) {
-            return false;
-        }
-        BackendGuard own = BackendGuard.of(neighbor);
-        if (!guard.covers(own)
-                || !(own.match().equals(RequestMatch.ANY) || own.match().equals(guard.match()))) {
-            return false;
-        }
-        if (own.covers(guard)
-                && neighbor.rules().rewritePath() == null
-                && open.rules().rewritePath() == null) {
-            return true;
-        }
-        BackendGuard reached = BackendGuard.of(open);
-        return own.covers(reached)
-                && !reached.covers(own)
-                && BackendGuard.isWithin(
-                        BackendGuard.canonical(open.claim().path()),
-                        BackendGuard.canonical(neighbor.claim().path()));
+    /** The guards of all routes to the backends of this one, on any host. */
+    List<BackendGuard> guardsBehind(HostPaths.Claimed route) {
+        return guards.isEmpty()
+                ? List.of()
+                : backends(route)
+                        .flatMap(backend -> guards.getOrDefault(backend, Map.of()).keySet().stream())
+                        .distinct()
+                        .toList();
     }
 
     /** A custom domain only repeats the guards of its application. */
@@ -114,7 +83,7 @@ final class BackendIndex {
                         .toList();
     }
 
-    private static Stream<Backend> openBackends(ApplicationRoutes object) {
+    private static Stream<Backend> inheritedBackends(ApplicationRoutes object) {
         return object.isIngress()
                 ? routes(object).filter(HostPaths.Claimed::inheritsGuards).flatMap(BackendIndex::backends)
                 : Stream.empty();

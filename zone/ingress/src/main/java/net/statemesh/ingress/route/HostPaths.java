@@ -53,7 +53,7 @@ final class HostPaths {
         }
 
         boolean inheritsGuards() {
-            return precedence() == Precedence.OPEN && rules().inheritsGuards();
+            return handling().refused() == null && rules().inheritsGuards();
         }
 
         boolean passesOnGuard() {

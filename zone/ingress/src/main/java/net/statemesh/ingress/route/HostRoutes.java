@@ -53,14 +53,16 @@ public final class HostRoutes {
             BackendIndex backends) {
         List<PathRoute> routes = new ArrayList<>();
         InheritedGuards inherited = null;
+        GuardInheritance inheritance = new GuardInheritance(paths);
+        boolean hasCertificates = paths.stream().anyMatch(path -> path.rules().clientAuthority() != null);
         for (HostPaths.Claimed path : paths) {
-            List<BackendGuard> guards = backends.inheritedBy(path, paths);
+            List<BackendGuard> guards = inheritance.of(path, backends.guardsBehind(path));
             PathRoute route =
-                    kept(previous, path.by(), path.isHttp() ? path.claim() : forConnections(path, guards), demands);
+                    kept(previous, path.by(), path.isHttp() ? path.claim() : forConnections(path, guards, hasCertificates), demands);
             routes.add(route);
             if (path.isHttp() && !guards.isEmpty()) {
                 inherited = inherited == null ? new InheritedGuards() : inherited;
-                inherited.add(route, path, guards, previous == null ? null : previous.inherited);
+                inherited.add(route, path, guards, hasCertificates, previous == null ? null : previous.inherited);
             }
         }
         routes.sort(Comparator.comparing(PathRoute::isExact)
@@ -74,12 +76,12 @@ public final class HostRoutes {
     /**
      * A connection can reach every path of its backend, so it can inherit only a guard that all guarded paths agree on.
      */
-    private static ApplicationRoutes.PathClaim forConnections(HostPaths.Claimed path, List<BackendGuard> guards) {
+    private static ApplicationRoutes.PathClaim forConnections(HostPaths.Claimed path, List<BackendGuard> guards, boolean hasCertificates) {
         if (guards.isEmpty()) {
             return path.claim();
         }
         return guards.stream().map(BackendGuard::rules).distinct().count() == 1
-                ? guards.getFirst().appliedTo(path)
+                ? guards.getFirst().appliedTo(path, hasCertificates)
                 : BackendGuard.closed(path);
     }
 

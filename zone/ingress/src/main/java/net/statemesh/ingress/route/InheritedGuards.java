@@ -11,9 +11,9 @@ import net.statemesh.ingress.rules.PlainPath;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guards that the open routes of one host inherit from other routes to their backends. For each guard, an open
- * route has a variant that differs only in that guard. A request gets the variant if the backend could read its path as
- * a guarded one. Not changed once it is in a table.
+ * The guards that the routes of one host inherit from other routes to their backends. For each guarded path, a route
+ * has a variant that differs only in its guards. A request gets the variant if the backend could read its path as that
+ * one. Not changed once it is in a table.
  */
 final class InheritedGuards {
     private final IdentityHashMap<PathRoute, List<Variant>> ofOpenRoute = new IdentityHashMap<>();
@@ -39,12 +39,12 @@ final class InheritedGuards {
     }
 
     /** @param previous its variants pass on what their rules remember, such as verified passwords */
-    void add(PathRoute open, HostPaths.Claimed claimed, List<BackendGuard> guards, @Nullable InheritedGuards previous) {
+    void add(PathRoute open, HostPaths.Claimed claimed, List<BackendGuard> guards, boolean hasCertificates, @Nullable InheritedGuards previous) {
         List<Variant> variants = new ArrayList<>();
         for (BackendGuard guard : guards) {
             PathRoute before = previous == null ? null : previous.variantOf(open, guard);
             Variant variant = new Variant(
-                    open, guard, new PathRoute(claimed.by(), guard.appliedTo(claimed), open.demand(), before));
+                    open, guard, new PathRoute(claimed.by(), guard.appliedTo(claimed, hasCertificates), open.demand(), before));
             variants.add(variant);
             ofVariant.put(variant.route, variant);
         }

@@ -131,7 +131,7 @@ class GuardPropertyTest {
         ledger.put(application);
         ledger.put(DomainRoutes.of(domain, application, ZONE).orElseThrow());
         ledger.put(ingress("guard", Map.of(Annotations.RULES, GUARD), "/admin", "Prefix"));
-        ledger.put(ingress("assets", Map.of(), "/admin/assets", "Prefix"));
+        ledger.put(ingress("assets", rules("{public: true}"), "/admin/assets", "Prefix"));
 
         assertThat(List.of(
                         "/",
@@ -168,7 +168,7 @@ class GuardPropertyTest {
     }
 
     @Test
-    void publicRouteOwnGuardAndOtherPortInheritNothing() {
+    void publicRouteOwnGuardOfTheSameKindAndOtherPortInheritNothing() {
         RouteLedger ledger = new RouteLedger();
         ledger.put(application(List.of(
                 Entrypoint.toPort(80).withRules(RulesJson.read(GUARD)),

@@ -49,8 +49,14 @@ final class GuardNotices {
             return precedence.restricts() && rules.redirect() == null;
         }
 
-        boolean isOpen() {
-            return precedence == Precedence.OPEN && rules.inheritsGuards();
+        /** Whether {@code source} is refused, or has a kind of guard that this route lacks and does not decline. */
+        boolean inheritsFrom(Route source) {
+            return (precedence == Precedence.OPEN || precedence == Precedence.GUARDED)
+                    && rules.inheritsGuards()
+                    && source.isGuarded()
+                    && (source.precedence == Precedence.CLOSED
+                            ? precedence == Precedence.OPEN || !(covers(source) && source.covers(this))
+                            : !rules.inheriting(source.rules).equals(rules));
         }
 
         String describe() {
@@ -85,10 +91,12 @@ final class GuardNotices {
 
     private static Stream<String> notices(Route open, List<Route> sources, List<Route> guarded) {
         return sources.stream()
-                .filter(source -> open.isOpen() && source.isGuarded() && (source.covers(open) || open.covers(source)))
+                .filter(source -> open.inheritsFrom(source) && (source.covers(open) || open.covers(source)))
                 .filter(source -> guarded.stream()
                         .noneMatch(neighbor -> neighbor.host().equals(open.host())
-                                && (neighbor.covers(source) || neighbor.covers(open))
+                                && !neighbor.equals(open)
+                                && (!neighbor.covers(open) || open.covers(neighbor))
+                                && neighbor.covers(source)
                                 && source.covers(neighbor)))
                 .map(source -> notice(open, source));
     }
@@ -97,7 +105,7 @@ final class GuardNotices {
         String effect;
         if (source.precedence() == Precedence.CLOSED) {
             effect = "returns 500 because of the refused route " + source.describe();
-        } else if (source.rules().clientAuthority() != null) {
+        } else if (source.rules().clientAuthority() != null && !source.host().equals(open.host())) {
             effect = "returns 403 because a client certificate is required at " + source.describe();
         } else {
             effect = "inherits the guard of " + source.describe();
@@ -105,7 +113,7 @@ final class GuardNotices {
         return open.describe() + " " + effect + ", for requests that reach the path '"
                 + (source.backendPath().isEmpty() ? "/" : source.backendPath())
                 + "' of the same backend; to opt out, give "
-                + open.owner() + " the rule public: true, or a guard of its own";
+                + open.owner() + " the rule public: true";
     }
 
     private static Stream<Route> routes(

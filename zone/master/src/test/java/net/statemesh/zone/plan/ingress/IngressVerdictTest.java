@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.ingress;
 
+import net.statemesh.api.route.RouteRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -79,6 +80,18 @@ class IngressVerdictTest {
                         Reason.GUARD_INCOMPLETE,
                         GENERATED + "/ (Application 'shop') inherits the guard of a.z.test/ (Ingress 'front')",
                         "public: true");
+    }
+
+    @Test
+    void ingressWithOneKindOfGuardIsToldOfAnother() {
+        Application guarded = Serialization.clone(SHOP);
+        RouteRules password = RulesJson.read("{basicAuth: ['ann:$2b$04$" + "a".repeat(53) + "']}");
+        guarded.setSpec(SHOP.getSpec().toBuilder()
+                .entrypoints(List.of(Entrypoint.toPort(80).withRules(password)))
+                .build());
+
+        assertThat(verdict(guarded, "a.z.test", GUARD).warnings().toString())
+                .contains("a.z.test/ (Ingress 'front') inherits the guard of " + GENERATED);
     }
 
     @Test
