@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
+import net.statemesh.api.route.RulesJson;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.StatusException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -71,6 +74,10 @@ class RouterGrpcTest {
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("test.Echo/Echo")
             .build();
+    private static final MethodDescriptor<String, String> CHAT = REPEAT.toBuilder()
+            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+            .setFullMethodName("test.Echo/Chat")
+            .build();
     private static final MethodDescriptor<String, String> HANG = REPEAT.toBuilder()
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("test.Echo/Hang")
@@ -100,6 +107,7 @@ class RouterGrpcTest {
                             observer.onNext(request);
                             observer.onCompleted();
                         }))
+                        .addMethod(CHAT, ServerCalls.asyncBidiStreamingCall(responses -> responses))
                         .addMethod(HANG, ServerCalls.asyncUnaryCall((_, _) -> hanging.countDown()))
                         .addMethod(
                                 REFUSE,
@@ -209,6 +217,31 @@ class RouterGrpcTest {
                 .failsWithin(PATIENCE)
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("UNAVAILABLE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1020, 1 << 20})
+    void callBeyondTheBodyLimitIsRefused(int messageBytes) {
+        Handling limited = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read("{maxBodyBytes: 1024}"));
+        fixture.serve(RouterFixture.claim(RouterFixture.SHOP, "/", limited, server.getPort()));
+
+        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(messageBytes)))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED: SM-INGRESS-110");
+        // With its prefix of five bytes, this message just fits.
+        assertThat(ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(1019))).hasSize(1019);
+    }
+
+    @Test
+    void bodyLimitCountsAllMessagesOfAStream() throws InterruptedException, StatusException {
+        Handling limited = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read("{maxBodyBytes: 1024}"));
+        fixture.serve(RouterFixture.claim(RouterFixture.SHOP, "/", limited, server.getPort()));
+        BlockingClientCall<String, String> call = ClientCalls.blockingBidiStreamingCall(channel, CHAT, CallOptions.DEFAULT);
+
+        call.write("x".repeat(600));
+        assertThat(call.read()).hasSize(600);
+        call.write("x".repeat(600));
+
+        assertThatThrownBy(call::read).hasMessageStartingWith("RESOURCE_EXHAUSTED: SM-INGRESS-110");
     }
 
     @Test

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Relays one gRPC call frame by frame between the client's stream and an HTTP/2 stream to a replica. Only the response
  * keeps its trailers. Frames are queued until that stream is open, and {@link SentFrames} keeps copies in case the
- * replica rejects the call unread. Confined to the client's event loop. Request rules apply, but response rules do not,
- * and the body limit checks only a declared length.
+ * replica rejects the call unread. Confined to the client's event loop. Request rules apply, but response rules do not.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // channelInactive handles a failed write
 final class GrpcRelay {
@@ -242,9 +241,22 @@ final class GrpcRelay {
     void cancel() {
         if (!over) {
             end(CANCELLED_STATUS);
-            if (back != null) {
-                back.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
-            }
+            resetReplica();
+        }
+    }
+
+    /** Ends the call with an error status, so that the replica cannot take a partial request as complete. */
+    void fail(Failure failure) {
+        if (!over) {
+            refuse(failure);
+            front.responseFlush();
+            resetReplica();
+        }
+    }
+
+    private void resetReplica() {
+        if (back != null) {
+            back.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
         }
     }
 
@@ -317,14 +329,15 @@ final class GrpcRelay {
         }
     }
 
-    /** Sends a gRPC trailers-only error response. */
+    /** Sends a gRPC error in the trailers, which are the whole response if that has not begun. */
     private void refuse(Failure failure) {
         if (!over) {
             end(failure.status());
-            Http2Headers trailers = new DefaultHttp2Headers(false)
-                    .status("200")
-                    .add("content-type", GRPC)
-                    .add("grpc-status", CODES.getOrDefault(failure.status(), UNAVAILABLE))
+            Http2Headers trailers = new DefaultHttp2Headers(false);
+            if (!responseStarted) {
+                trailers.status("200").add("content-type", GRPC);
+            }
+            trailers.add("grpc-status", CODES.getOrDefault(failure.status(), UNAVAILABLE))
                     .add("grpc-message", failure.code() + " " + failure.sentence());
             front.sendFields(trailers, true);
         }

@@ -99,6 +99,8 @@ abstract class StreamFront implements Front {
         maxBodySize = Long.MAX_VALUE;
         PathRoute path = Routing.routeOrRefuse(loop, this, head, client, exchange.record());
         if (path != null && isGrpc) {
+            // A call can stream for days, so only a rule limits it, and the router's default does not.
+            maxBodySize = path.maxBodyBytes(Long.MAX_VALUE);
             relay = new GrpcRelay(loop, this);
             relay.begin(path, head, requestEnded, client);
         } else if (path != null) {
@@ -161,7 +163,9 @@ abstract class StreamFront implements Front {
      */
     private void failRequest(@Nullable Failure failure) {
         exchange.cancel();
-        if (failure == null || responseStarted) {
+        if (relay != null && failure != null) {
+            relay.fail(failure);
+        } else if (failure == null || responseStarted) {
             reset(failure == null ? Http2Error.PROTOCOL_ERROR : Http2Error.CANCEL);
         } else {
             refuse(failure);
