@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.application;
 
+import net.statemesh.api.validation.RuleValidation;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RouteClaim;
+import net.statemesh.api.route.Refused;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -67,6 +72,28 @@ public record Entrypoint(
     /** The path as routers match it. */
     public RoutePath routePath() {
         return RoutePath.ofLiteral(path, pathType == PathType.EXACT, rules != null && rules.restrictsAccess());
+    }
+
+    /**
+     * Returns what routers close instead of serving this entrypoint, or null. They see a spec before the master has
+     * validated it, and any invalid rule may be a guard.
+     */
+    public Refused.@Nullable Extent refusedExtent() {
+        Refused pattern = routePath().refused();
+        if (pattern != null) {
+            return pattern.extent();
+        }
+        return rules == null || RuleValidation.check("rules", rules, speaks()).isEmpty() ? null : Refused.Extent.PATH;
+    }
+
+    public RouteClaim routeClaim() {
+        RoutePath place = routePath();
+        return RouteClaim.of(
+                speaks() == Protocol.HTTP,
+                place.path(),
+                place.exact(),
+                RequestMatch.ANY,
+                Precedence.of(rules, refusedExtent()));
     }
 
     public Entrypoint withPort(int other) {

@@ -21,7 +21,7 @@ public interface HostOwners {
         return false;
     }
 
-    /** Returns an older application of this project that has the entrypoint's host and path. */
+    /** Returns the other application of this project that gets the entrypoint's host and path. */
     default Optional<String> otherApplicationAt(Entrypoint entrypoint) {
         return Optional.empty();
     }

@@ -22,7 +22,6 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortPool;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
-import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,19 +210,10 @@ public record ApplicationRoutes(
                 stopped);
     }
 
-    /**
-     * Routers see a spec before the master has validated it. An entrypoint with invalid rules is closed, because one of
-     * them may be a guard.
-     */
     private static Handling handling(Application application, Entrypoint entrypoint, List<Pod> ready) {
-        Refused pattern = entrypoint.routePath().refused();
-        if (pattern != null) {
-            return Handling.refusing(entrypoint.speaks(), pattern.extent(), null);
-        }
-        if (entrypoint.rules() != null
-                && !RuleValidation.check("rules", entrypoint.rules(), entrypoint.speaks())
-                        .isEmpty()) {
-            return Handling.refusing(entrypoint.speaks(), Refused.Extent.PATH, null);
+        Refused.Extent refused = entrypoint.refusedExtent();
+        if (refused != null) {
+            return Handling.refusing(entrypoint.speaks(), refused, null);
         }
         Handling handling = Handling.of(entrypoint.speaks(), entrypoint.proxyProtocol(), entrypoint.rules());
         ApplicationStatus status = application.getStatus();

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
+import net.statemesh.api.route.RouteClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,19 +63,16 @@ final class HostPaths {
             return handling().protocol() == Entrypoint.Protocol.HTTP;
         }
 
-        private List<Object> place() {
-            return List.of(
-                    claim.exact(),
-                    claim.path().isEmpty(),
-                    RoutePath.onTheWire(claim.path(), claim.exact()),
-                    Handling.branchingOf(claim.handling()).match());
+        private RouteClaim routeClaim() {
+            return RouteClaim.of(
+                    isHttp(), claim.path(), claim.exact(), Handling.branchingOf(claim.handling()).match(), precedence());
         }
     }
 
     /**
-     * The project of the first claimant owns the host. Within that project, {@link Precedence} and then the claimants'
-     * order decide each path. A refused subtree removes the open routes below it. A host that does not serve HTTP has
-     * one route. A custom domain also gets every route of the host that it mirrors, so that it has the same guards.
+     * The project of the first claimant owns the host. Within that project, {@link RouteClaim#served} decides each path.
+     * A refused subtree removes the open routes below it.
+     * A custom domain also gets every route of the host that it mirrors, so that it has the same guards.
      *
      * @param claimants gives those of a host in the order of {@link ApplicationRoutes#OLDEST_FIRST}; at least one
      *     for {@code host}
@@ -90,21 +86,15 @@ final class HostPaths {
                     .forEach(each -> all.add(new Claimed(each.by(), each.claim().on(host))));
             all.sort(Comparator.comparing(each -> each.by().isIngress()));
         }
-        if (!all.getFirst().isHttp()) {
-            return List.of(all.getFirst());
+        List<Claimed> served = RouteClaim.served(all, Claimed::routeClaim);
+        if (!served.getFirst().isHttp()) {
+            return served;
         }
-        Map<List<Object>, Claimed> places = new LinkedHashMap<>();
-        all.stream()
-                .filter(Claimed::isHttp)
-                .forEach(each -> places.merge(
-                        each.place(),
-                        each,
-                        (older, newer) -> newer.precedence().compareTo(older.precedence()) > 0 ? newer : older));
         List<String> closed = all.stream()
                 .filter(each -> each.handling().refused() == Refused.Extent.SUBTREE)
                 .map(each -> each.claim().path())
                 .toList();
-        return places.values().stream()
+        return served.stream()
                 .filter(each -> each.precedence().restricts()
                         || closed.stream()
                                 .noneMatch(prefix ->

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
+import net.statemesh.api.route.RouteClaim;
+import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Collection;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides between applications that compete for a host, a path or a project's application quota. For a host or the
  * quota, the current holder wins, and otherwise the oldest, except that a bucket host is reserved for its project. For
- * a path, the oldest always wins here, though routers prefer a guarded route to an older open one.
+ * a path, {@link RouteClaim#served} decides, as in the routers.
  */
 public final class Claims implements HostOwners {
     private static final Comparator<Application> BY_AGE = Comparator.comparing(
@@ -68,17 +70,39 @@ public final class Claims implements HostOwners {
         return ObjectServerNames.isReservedAgainst(project(asking), host);
     }
 
-    /** The oldest application wins, regardless of which had the path before. */
+    /**
+     * Routers serve only applications that hold the host, so those compete as routers decide. An application that does
+     * not hold it yet also yields to every older one, so that its first deploy takes no path from them.
+     */
     @Override
     public Optional<String> otherApplicationAt(Entrypoint entrypoint) {
-        return all.stream()
-                .filter(other -> project(other).equals(project(asking)))
-                .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
-                .filter(other -> other.getSpec() != null
-                        && other.getSpec().entrypoints().stream().anyMatch(entrypoint::collidesWith))
-                .filter(other -> OLDEST_ROUTE_FIRST.compare(other, asking) < 0)
-                .min(OLDEST_ROUTE_FIRST)
-                .map(other -> other.getMetadata().getName());
+        String host = entrypoint.host();
+        if (host == null) {
+            return Optional.empty();
+        }
+        record Route(Application of, RouteClaim claim) {}
+        Route own = new Route(asking, entrypoint.routeClaim());
+        boolean isNew = !holds(asking, host);
+        Stream<Route> others = all.stream()
+                .filter(other -> project(other).equals(project(asking)) && OLDEST_ROUTE_FIRST.compare(other, asking) != 0)
+                .filter(other -> other.getMetadata().getDeletionTimestamp() == null && other.getSpec() != null)
+                .filter(other -> holds(other, host) || (isNew && isOlder(other)))
+                .flatMap(other -> other.getSpec().entrypoints().stream()
+                        .filter(each -> host.equals(each.host()))
+                        .map(each -> new Route(other, each.routeClaim())));
+        List<Route> contest = Stream.concat(others, Stream.of(own))
+                .sorted(Comparator.comparing(Route::of, OLDEST_ROUTE_FIRST))
+                .toList();
+        Stream<Route> winners = RouteClaim.served(contest, Route::claim).stream();
+        Stream<Route> older = contest.stream().filter(route -> isNew && isOlder(route.of()));
+        return Stream.concat(winners, older)
+                .filter(route -> !route.equals(own) && route.claim().conflictsWith(own.claim()))
+                .findFirst()
+                .map(route -> route.of().getMetadata().getName());
+    }
+
+    private boolean isOlder(Application other) {
+        return OLDEST_ROUTE_FIRST.compare(other, asking) < 0;
     }
 
     /** Returns a violation if the application quota of a project without file systems is used up. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
+import net.statemesh.api.route.RulesJson;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -57,7 +59,7 @@ class ClaimsTest {
 
     @Test
     void youngerOfTwoApplicationsWithOneAddressIsToldWhoGetsItsRequests() {
-        Application sister = application("team", "c", "2026-01-03T00:00:00Z");
+        Application sister = sister("/", "{}");
         List<Application> all = List.of(sister, older, younger);
         Entrypoint place = older.getSpec().entrypoints().getFirst();
         assertThat(new Claims(sister, all).otherApplicationAt(place)).contains("shop");
@@ -65,6 +67,56 @@ class ClaimsTest {
         assertThat(new Claims(sister, all)
                         .otherApplicationAt(new Entrypoint(HOST, "/elsewhere", place.pathType(), place.port())))
                 .isEmpty();
+    }
+
+    @Test
+    void guardedHolderOfAHostTakesThePathAndTheOlderOneIsTold() {
+        Application sister = sister("/", "{allowFrom: ['192.0.2.1']}");
+        holds(older);
+        holds(sister);
+
+        assertThat(rivalOf(sister, older)).isEmpty();
+        assertThat(rivalOf(older, sister)).contains("sister");
+    }
+
+    @Test
+    void newcomerToAHostTakesNoPathEvenWithAGuard() {
+        Application sister = sister("/", "{allowFrom: ['192.0.2.1']}");
+        holds(older);
+
+        assertThat(rivalOf(sister, older)).contains("shop");
+        assertThat(rivalOf(older, sister)).isEmpty();
+    }
+
+    @Test
+    void holderKeepsItsPathFromAnOlderApplicationThatRoutersDoNotServe() {
+        Application sister = sister("/", "{}");
+        holds(sister);
+
+        assertThat(rivalOf(sister, older)).isEmpty();
+    }
+
+    @Test
+    void spellingsOfOnePathCompete() {
+        Application sister = sister("/*", "{}");
+        holds(older);
+        holds(sister);
+
+        assertThat(rivalOf(sister, older)).contains("shop");
+    }
+
+    private static Application sister(String path, String rules) {
+        Application sister = application("team", "c", "2026-01-03T00:00:00Z");
+        sister.getMetadata().setName("sister");
+        sister.setSpec(ApplicationSpec.of(Fixture.WEB)
+                .entrypoints(List.of(new Entrypoint(HOST, path, Entrypoint.PathType.PREFIX, 8080).withRules(RulesJson.read(rules))))
+                .build());
+        return sister;
+    }
+
+    private static Optional<String> rivalOf(Application asking, Application other) {
+        return new Claims(asking, List.of(asking, other))
+                .otherApplicationAt(asking.getSpec().entrypoints().getFirst());
     }
 
     @Test
