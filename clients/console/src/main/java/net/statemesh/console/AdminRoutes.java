@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console;
 
+import net.statemesh.api.access.NameReuse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,6 +71,16 @@ record AdminRoutes(ApiClient api) {
         boolean renews = request.path("renew").asBoolean();
         if (Users.isReserved(name) || (!renews && users.find(name).isPresent())) {
             throw LoginErrors.error(ClientErrors.CONFLICT, "The name '" + name + "' is taken.", "choose another name");
+        }
+        if (!renews) {
+            NameReuse reuse = new NameReuse(api::list, api::mergePatch);
+            reuse.problem(name).ifPresent(sentence -> {
+                throw LoginErrors.error(
+                        ClientErrors.CONFLICT,
+                        sentence,
+                        "choose another name, or for the same person run: statemesh users add " + name + " --reuse-name");
+            });
+            reuse.assign(name, false);
         }
         TokenAccounts.Issued issued = renews ? users.renew(name, valid) : users.add(name, valid);
         return Json.object().put("token", issued.bearer()).put("expires", issued.expires());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.projects;
 
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.access.NameReuse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -148,12 +150,11 @@ public final class CreateProject implements Callable<Integer> {
             }
             session.console().done((there ? "updated  " : "created  ") + "project " + name);
             if (owner != null) {
-                OwnerWarnings.of(
-                                api,
-                                name,
-                                before.map(project -> project.at("/spec/owner").asText())
-                                        .orElse(""),
-                                owner)
+                String previous = before.map(project -> project.at("/spec/owner").asText()).orElse("");
+                if (!previous.equals(owner) && OwnerWarnings.isUnknown(api, UserNames.canonical(owner))) {
+                    new NameReuse(api::list, api::mergePatch).await(name, owner);
+                }
+                OwnerWarnings.of(api, name, previous, owner)
                         .forEach(warning -> session.console().progress("  ! " + warning));
             }
             if (isolation != null) {

@@ -25,7 +25,7 @@ final class OwnerWarnings {
         return warnings;
     }
 
-    private static boolean isUnknown(ApiClient api, String user) {
+    static boolean isUnknown(ApiClient api, String user) {
         return ClientErrors.unlessForbidden(
                 () -> api.list(UserObjects.ACCOUNTS).stream()
                         .noneMatch(

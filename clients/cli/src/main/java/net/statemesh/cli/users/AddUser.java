@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.users;
 
+import net.statemesh.api.access.NameReuse;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -60,6 +61,11 @@ public final class AddUser implements Callable<Integer> {
     @Option(names = "--renew", description = "Print new credentials if the user exists. The earlier ones stay valid.")
     private boolean renews;
 
+    @Option(
+            names = "--reuse-name",
+            description = "Give the user the projects and roles that the name already has, such as those of a revoked user.")
+    private boolean reusesName;
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -79,11 +85,14 @@ public final class AddUser implements Callable<Integer> {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "User '" + name + "' already exists, and credentials cannot be shown again.",
-                        "to replace them: statemesh users revoke " + name + ", then add the user again",
+                        "to replace them: statemesh users revoke " + name + ", then add the user again with --reuse-name",
                         "to issue further ones: --renew");
             }
             String zone = Zone.settings(api).name();
             String publicAuthority = session.context().publicAuthority().orElse(null);
+            if (!exists) {
+                takeName(new NameReuse(api::list, api::mergePatch));
+            }
             TokenAccounts.Issued issued = exists ? users.renew(name, valid) : users.add(name, valid);
             Kubeconfig own = api.who();
             print(
@@ -105,10 +114,22 @@ public final class AddUser implements Callable<Integer> {
                     .progress(
                             owned.isEmpty()
                                     ? "  Give the user a project: statemesh projects create PROJECT --owner " + name
-                                    : "  ! These projects already have the owner '" + name
-                                            + "', so the new user controls them: " + String.join(", ", owned));
+                                    : "  The user owns these projects: " + String.join(", ", owned));
         }
         return 0;
+    }
+
+    private void takeName(NameReuse reuse) {
+        if (!reusesName) {
+            reuse.problem(name).ifPresent(sentence -> {
+                throw new StateMeshException(
+                        ClientErrors.CONFLICT,
+                        sentence,
+                        "for another person, choose another name",
+                        "for the same person: statemesh users add " + name + " --reuse-name");
+            });
+        }
+        reuse.assign(name, reusesName);
     }
 
     private Optional<String> problem() {

@@ -134,7 +134,7 @@ class CommandDependentsTest extends EndToEndFixture {
         ok(bob("apps list -p team"));
 
         ok(admin("projects delete team --yes"));
-        ok(admin("projects create team --owner eve"));
+        ok(admin("projects create team --owner eve --reuse-name"));
 
         assertThat(bob("apps list -p team").code()).isEqualTo(NOT_AUTHORISED);
         assertThat(deployWithToken().code()).isEqualTo(NOT_AUTHORISED);

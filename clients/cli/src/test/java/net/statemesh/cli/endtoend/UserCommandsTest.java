@@ -90,7 +90,7 @@ class UserCommandsTest extends EndToEndFixture {
         ok(run("users", "revoke", "bob"));
 
         assertThat(user("apps", "list").code()).isEqualTo(NOT_AUTHORISED);
-        String second = add("bob");
+        String second = ok(run("users", "add", "bob", "--reuse-name"));
         assertThat(login(first).err()).contains("revoked");
         ok(login(second));
         ok(user("apps", "list"));
@@ -200,7 +200,43 @@ class UserCommandsTest extends EndToEndFixture {
 
         assertThat(run("projects", "create", "notes", "--owner", "gus").err())
                 .contains("no user 'gus'", "that 'fay' created stay valid");
-        assertThat(run("users", "add", "gus").err()).contains("the new user controls them: notes");
+        assertThat(run("users", "add", "gus").err()).contains("owns these projects: notes");
+
+        ok(run("users", "revoke", "gus"));
+        assertThat(run("users", "add", "gus").err()).contains("would inherit", "project notes");
+    }
+
+    @Test
+    void nameOfARevokedUserBringsItsAccessOnlyOnRequest() {
+        add("lea", "ledger");
+        add("max");
+        ok(run("members", "add", "max", "--project", "ledger"));
+        ok(run("users", "revoke", "lea"));
+        ok(run("users", "revoke", "max"));
+
+        Run owner = run("users", "add", "lea");
+        assertThat(owner.code()).isEqualTo(1);
+        assertThat(owner.out()).isEmpty();
+        assertThat(owner.err()).contains("project ledger", "--reuse-name");
+        assertThat(run("users", "add", "max").err()).contains("RoleBinding ledger/");
+        assertThat(ok(run("users", "list"))).doesNotContain("lea ", "max ");
+
+        ok(run("members", "remove", "max", "--project", "ledger"));
+        add("max");
+    }
+
+    @Test
+    void nameOfADeletedProjectPassesOnlyToTheSamePerson() {
+        add("ned", "journal");
+        ok(run("projects", "delete", "journal", "--yes"));
+        assertThat(run("projects", "create", "journal", "--owner", "ola").err()).contains("SM-PROJECT-005");
+        ok(run("projects", "create", "journal", "--owner", "ned"));
+
+        ok(run("projects", "delete", "journal", "--yes"));
+        ok(run("users", "revoke", "ned"));
+        add("ned");
+        assertThat(run("projects", "create", "journal", "--owner", "ned").err()).contains("SM-PROJECT-005");
+        ok(run("projects", "create", "journal", "--owner", "ned", "--reuse-name"));
     }
 
     @Test

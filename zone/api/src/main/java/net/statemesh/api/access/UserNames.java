@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.access;
 
+import net.statemesh.api.Hostnames;
+import java.util.Optional;
 import java.util.Locale;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
@@ -39,6 +41,14 @@ public final class UserNames {
     /** Returns a wallet address in lower case, which is the name of its user. Other names are unchanged. */
     public static String canonical(String name) {
         return isWallet(name) ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
+    /** Returns the user for a name that the API server reports, or empty for any other caller. */
+    public static Optional<String> userOf(String username) {
+        String prefix = ACCOUNT + NAMESPACE + ":";
+        return username.startsWith(prefix)
+                ? Optional.of(username.substring(prefix.length())).filter(Hostnames::isDnsLabel)
+                : Optional.empty();
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.project;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -14,7 +15,7 @@ import net.statemesh.api.access.UserNames;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of deleted projects in a zone with control machines. Cached images, metrics and other projects' grants
+ * The record of deleted projects. Cached images, metrics and other projects' grants
  * refer to a project by name, so the name must not pass to another owner.
  *
  * @param data the ConfigMap's entries: {@code UNIX_SECONDS KIND OWNER} by project name
@@ -33,6 +34,7 @@ public record DeletedProjects(Map<String, String> data) {
     static final int MAX_ENTRIES = 3000;
 
     private static final String SELF_SERVICE = "self-service";
+    private static final String NOBODY = "?";
 
     private record Entry(long seconds, boolean selfService, String owner) {
         /** A malformed entry retires the name for everybody. */
@@ -40,7 +42,7 @@ public record DeletedProjects(Map<String, String> data) {
             String[] parts = text.split(" ", 3);
             return parts.length == 3 && parts[0].matches("\\d{1,18}")
                     ? new Entry(Long.parseLong(parts[0]), parts[1].equals(SELF_SERVICE), parts[2])
-                    : new Entry(0, false, "?");
+                    : new Entry(0, false, NOBODY);
         }
     }
 
@@ -51,6 +53,13 @@ public record DeletedProjects(Map<String, String> data) {
     public boolean isRetired(String name, @Nullable String owner) {
         String entry = data.get(name);
         return entry != null && !Entry.parse(entry).owner().equals(canonical(owner));
+    }
+
+    /** Returns the entry with its name retired for everybody, if it is one of this owner. */
+    public static Optional<String> withoutOwner(String entry, String owner) {
+        return Entry.parse(entry).owner().equals(owner)
+                ? Optional.of(entry.substring(0, entry.length() - owner.length()) + NOBODY)
+                : Optional.empty();
     }
 
     /** Returns the owner of each self-service project that was deleted recently. */

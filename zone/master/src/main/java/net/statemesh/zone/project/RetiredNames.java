@@ -49,8 +49,8 @@ record RetiredNames(KubernetesClient client, ZoneCache cache) {
         }
     }
 
-    private boolean applies(Project project) {
-        return cache.isDedicatedCluster() && !project.getMetadata().getName().equals(SystemNames.DEFAULT_PROJECT);
+    private static boolean applies(Project project) {
+        return !project.getMetadata().getName().equals(SystemNames.DEFAULT_PROJECT);
     }
 
     private boolean hasBegun(Project project) {
