@@ -49,7 +49,8 @@ public final class Annotations {
 
     /**
      * On applications: the authenticated user who last changed the spec, apart from {@code replicas} and
-     * {@code stopped}. The API server sets it, except on an existing cluster.
+     * {@code stopped}. On Sources likewise, and on service accounts their creator. The API server sets it,
+     * except on an existing cluster.
      */
     public static final String AUTHOR = PREFIX + "author";
 

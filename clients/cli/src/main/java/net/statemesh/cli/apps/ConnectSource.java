@@ -120,6 +120,7 @@ final class ConnectSource extends ProjectVerb {
                                 : null,
                         Map.of())
                 .write(applications, name);
+        source = ConfirmSource.resume(sources, source);
         ShowSource.print(sources, source, true, output, session.console());
         if (!noBuild) {
             StartBuild.run(new Builds(api, project), source, port != null || !exists, noWait, session.console());

@@ -50,6 +50,7 @@ final class ShowSource extends ProjectVerb {
                 .put("branch", spec.branch())
                 .put("folder", spec.folder())
                 .put("trigger", Words.of(spec.trigger()))
+                .put("suspended", spec.refusesBuilds())
                 .put("credentialsSecret", spec.credentialsSecret())
                 .put("variablesSecret", spec.variablesSecret())
                 .put(
@@ -89,6 +90,9 @@ final class ShowSource extends ProjectVerb {
         say.accept("Poll error", "pollError");
         say.accept("Webhook", "webhookUrl");
         say.accept("Secret", "webhookSecret");
+        if (spec.refusesBuilds()) {
+            new Facts(console).say("Suspended", "until you run: statemesh git confirm " + name);
+        }
         if (document.has("webhookSecret")) {
             console.progress("Add a webhook for pushes with this URL and secret in the settings of the repository.");
         }

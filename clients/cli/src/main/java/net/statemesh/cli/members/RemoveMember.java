@@ -47,7 +47,7 @@ final class RemoveMember implements Callable<Integer> {
         }
         session.console().done("removed  " + UserNames.canonical(user) + " from project " + name);
         session.console()
-                .progress("  Deploy tokens and Secrets that they knew stay valid: statemesh tokens list --project "
+                .progress("  Change the Secrets that they knew, and review the remaining deploy tokens: statemesh tokens list --project "
                         + name);
         return 0;
     }

@@ -19,8 +19,8 @@ final class OwnerWarnings {
                     + "'. Unless a certificate has that name, check the spelling or run: statemesh users add " + owner);
         }
         if (!previous.isEmpty() && !previous.equals(owner)) {
-            warnings.add("Deploy tokens and service accounts that '" + previous
-                    + "' created stay valid. To review the tokens, run: statemesh tokens list --project " + project);
+            warnings.add("Change the Secrets that '" + previous
+                    + "' knew. To review the remaining deploy tokens, run: statemesh tokens list --project " + project);
         }
         return warnings;
     }

@@ -47,7 +47,7 @@ class CommandDependentsTest extends EndToEndFixture {
                 row("application deleted with volumes", "Deployment", "the volume stays", this::applicationDeleted),
                 row("volume deleted", "Deployment that the caller cannot see", "it is refused", this::hiddenUser),
                 row("manifest deployed", "file system", "it is refused", this::managedApplication),
-                row("member removed", "deploy token", "it stays valid, and the command says so", this::memberRemoved),
+                row("member removed", "deploy token", "the zone ends it", this::memberRemoved),
                 row("project recreated", "member and deploy token", "neither returns", this::projectRecreated));
     }
 
@@ -124,14 +124,17 @@ class CommandDependentsTest extends EndToEndFixture {
                 DeployToken.VARIABLE,
                 ok(bob("tokens create ci --app web -p team")).out());
 
-        assertThat(ok(admin("members remove bob -p team --yes")).err()).contains("Deploy tokens", "stay valid");
-        assertThat(bob("apps list -p team").code()).isEqualTo(NOT_AUTHORISED);
         ok(deployWithToken());
+
+        ok(admin("members remove bob -p team --yes"));
+        assertThat(bob("apps list -p team").code()).isEqualTo(NOT_AUTHORISED);
+        await().atMost(Duration.ofMinutes(1)).until(() -> deployWithToken().code() == NOT_AUTHORISED);
     }
 
     private void projectRecreated() {
         ok(admin("members add bob -p team"));
         ok(bob("apps list -p team"));
+        token = Map.of(DeployToken.VARIABLE, ok(admin("tokens create kept --app web -p team")).out());
 
         ok(admin("projects delete team --yes"));
         ok(admin("projects create team --owner eve --reuse-name"));

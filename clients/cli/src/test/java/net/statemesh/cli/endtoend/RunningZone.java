@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -74,7 +76,9 @@ final class RunningZone implements AutoCloseable {
                                 new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
                         .withServiceAddresses(Ipv4Range.of("10.64.192.0/18")),
                 Audit.NONE,
-                List.of(new AuthorStamp("serviceaccounts", Annotations.AUTHOR, List.of(), List.of())));
+                Stream.of("serviceaccounts", "sources.statemesh.net")
+                        .map(resource -> new AuthorStamp(resource, Annotations.AUTHOR, List.of(), List.of()))
+                        .collect(Collectors.toList()));
         issue(
                 "router",
                 new Subject("router"),

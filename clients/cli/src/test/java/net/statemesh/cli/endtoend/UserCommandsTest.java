@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
+import net.statemesh.cli.application.Sources;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -120,6 +123,58 @@ class UserCommandsTest extends EndToEndFixture {
         assertThat(ok(run("tokens", "list", "-p", "garden"))).doesNotContain("other");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "removed, members remove removed-two, true",
+        "demoted, members add demoted-two --role developer, false",
+        "replaced, projects create replaced --owner replaced-one, true"
+    })
+    void formerOwnerLosesTheirTokensAndConnections(String project, String change, boolean isSuspended) throws IOException {
+        boolean isPrimary = change.startsWith("projects");
+        String staying = add(project + "-one");
+        String leaving = add(project + "-two");
+        ok(run("projects", "create", project, "--owner", project + (isPrimary ? "-two" : "-one")));
+        ok(run("members", "add", project + (isPrimary ? "-one" : "-two"), "--role", "owner", "-p", project));
+        try (ApiClient admin = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
+            ok(run("tokens", "create", "of-admin", "--app", "web", "-p", project));
+            connectAndCreateToken(staying, project, "kept");
+            Map<String, String> token = connectAndCreateToken(leaving, project, "ended");
+            admin.mergePatch(
+                    "/api/v1/namespaces/" + project + "/serviceaccounts/deploy-token-ended",
+                    new ObjectMapper().readTree("{\"metadata\": {\"finalizers\": [\"example.com/keep\"]}}"));
+            String[] deploy = {"deploy", "web", "--image", "web:1", "--dry-run"};
+            ok(run(token, laptop, deploy));
+
+            ok(run((isPrimary ? change : change + " -p " + project).split(" ", -1)));
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(ok(run("tokens", "list", "-p", project))).contains("of-admin", "kept").doesNotContain("ended");
+                assertThat(ok(run("git", "show", "ended", "-p", project)).contains("Suspended")).isEqualTo(isSuspended);
+            });
+            assertThat(run(token, laptop, deploy).code()).isEqualTo(NOT_AUTHORISED);
+            assertThat(ok(run("git", "show", "kept", "-p", project))).doesNotContain("Suspended");
+
+            ok(login(staying));
+            assertThat(ok(user("git", "confirm", "ended", "-p", project))).doesNotContain("Suspended");
+            assertThat(admin.get(Sources.path(project, "ended")).at("/metadata/annotations").toString())
+                    .contains(project + (isSuspended ? "-one" : "-two"));
+        }
+    }
+
+    /** Returns the environment with the token. */
+    private Map<String, String> connectAndCreateToken(String credentials, String project, String name) throws IOException {
+        Path folder = laptop.resolve(name);
+        ok(login(credentials, "--data", folder.toString()));
+        try (ApiClient api = new ApiClient(Kubeconfig.read(folder.resolve("kubeconfig")))) {
+            ObjectNode source = TokenAccounts.object("statemesh.net/v1alpha1", "Source", name);
+            source.putObject("spec").put("repository", "https://git.example/shop.git");
+            api.create(Sources.path(project), source);
+        }
+        return Map.of(
+                "STATEMESH_TOKEN",
+                ok(user("tokens", "create", name, "--app", "web", "-p", project, "--data", folder.toString())));
+    }
+
     @Test
     void revocationReplacesAccountsThatWereCreatedThroughOtherAccounts() throws IOException {
         ok(login(add("kim", "charts"), "--data", laptop.resolve("kim").toString()));
@@ -199,7 +254,7 @@ class UserCommandsTest extends EndToEndFixture {
         assertThat(run("projects", "create", "notes", "--owner", "fay").err()).doesNotContain("!");
 
         assertThat(run("projects", "create", "notes", "--owner", "gus").err())
-                .contains("no user 'gus'", "that 'fay' created stay valid");
+                .contains("no user 'gus'", "Secrets that 'fay' knew");
         assertThat(run("users", "add", "gus").err()).contains("owns these projects: notes");
 
         ok(run("users", "revoke", "gus"));

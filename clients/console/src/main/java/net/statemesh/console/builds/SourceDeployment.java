@@ -75,6 +75,7 @@ final class SourceDeployment implements DeployListener {
         source = new Sources(zone.own(), project).require(name);
         try (ApiClient api = zone.inProject(project)) {
             prepare(api);
+            requireConfirmed(source);
             Applications applications = new Applications(api, project);
             Optional<JsonNode> atStart = applications.byName(name);
             requireTarget(atStart);
@@ -156,9 +157,8 @@ final class SourceDeployment implements DeployListener {
     /** The application was read before the renewal, so whatever a later build writes makes this write a conflict. */
     private WriteGuard.Scope admit(Optional<JsonNode> atStart, Optional<JsonNode> now) {
         record.renew();
-        if (!isConnected()) {
-            throw abandoned(BuildStatus.Phase.CANCELLED, "The repository was disconnected.");
-        }
+        requireConfirmed(connection()
+                .orElseThrow(() -> abandoned(BuildStatus.Phase.CANCELLED, "The repository was disconnected.")));
         requireTarget(now);
         if (!annotation(now, Annotations.SOURCES).equals(annotation(atStart, Annotations.SOURCES))
                 && !annotation(now, Annotations.CHANGED_BY).equals(SourceNames.account(project))) {
@@ -208,11 +208,19 @@ final class SourceDeployment implements DeployListener {
         }
     }
 
-    private boolean isConnected() {
+    private void requireConfirmed(JsonNode connection) {
+        if (Sources.spec(connection).refusesBuilds()) {
+            throw abandoned(
+                    BuildStatus.Phase.CANCELLED,
+                    "The connection is suspended. Review it, and run: statemesh git confirm " + name);
+        }
+    }
+
+    /** The present state of the Source that this build started with. */
+    private Optional<JsonNode> connection() {
         return new Sources(zone.own(), project)
                 .find(name)
-                .filter(now -> now.at("/metadata/uid").equals(source.at("/metadata/uid")))
-                .isPresent();
+                .filter(now -> now.at("/metadata/uid").equals(source.at("/metadata/uid")));
     }
 
     /** Waits for the pod of an interrupted build to go, because the project's next build needs its quota. */
@@ -231,7 +239,7 @@ final class SourceDeployment implements DeployListener {
     /** Notes in the Source which commit was fetched, and whether it was deployed. */
     void recordCommit() {
         String commit = record.get("commit");
-        if (!commit.isEmpty() && isConnected()) {
+        if (!commit.isEmpty() && connection().isPresent()) {
             ObjectNode status = Json.object().put("fetchedCommit", commit);
             zone.own()
                     .mergePatch(

@@ -122,6 +122,17 @@ class BuildRunnerTest {
     }
 
     @Test
+    void suspendedConnectionDeploysNothing() throws InterruptedException {
+        String begun = running();
+        api.mergePatch(Sources.path(project, "shop"), Json.object().set("spec", Json.object().put("suspended", true)));
+
+        finish(begun, Phase.CANCELLED);
+        assertThat(ended(push(), Phase.CANCELLED).message()).contains("statemesh git confirm shop");
+        assertThat(fetched).isEmpty();
+        assertThat(applications.byName("shop")).isEmpty();
+    }
+
+    @Test
     void buildRecordsItsPlanWithoutSecrets() throws InterruptedException {
         finish(running(), Phase.SUCCEEDED);
 

@@ -61,7 +61,11 @@ public record SourceSpec(
         @JsonPropertyDescription(
                 "The settings with which the first build creates the application. Without them, it must exist.")
         @Nullable
-        SourceSettings settings) {
+        SourceSettings settings,
+
+        @JsonPropertyDescription("Whether builds are refused. The zone sets it when the user who last changed the spec leaves the project.")
+        @Nullable
+        Boolean suspended) {
     public static final String REPOSITORY_PATTERN = "^https?://[^/@?# ]+/[^@?# ]*$";
 
     public SourceSpec {
@@ -69,6 +73,10 @@ public record SourceSpec(
         folder = Absent.or(folder, "");
         trigger = Absent.or(trigger, Trigger.NONE);
         pullSecrets = Absent.list(pullSecrets);
+    }
+
+    public boolean refusesBuilds() {
+        return Boolean.TRUE.equals(suspended);
     }
 
     /** What starts a build after a push. */

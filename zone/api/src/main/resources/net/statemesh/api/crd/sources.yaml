@@ -182,6 +182,10 @@ spec:
                       type: "object"
                     type: "array"
                 type: "object"
+              suspended:
+                description: "Whether builds are refused. The zone sets it when the\
+                  \ user who last changed the spec leaves the project."
+                type: "boolean"
               trigger:
                 description: "How the zone learns of a push. With None, the default,\
                   \ builds start only on request."

@@ -55,6 +55,7 @@ public final class AdmissionPolicies {
         return Stream.of(
                         ExternalImagePolicy.alwaysPulling(zone.registry()),
                         AuthorPolicies.recordingAuthors(),
+                        AuthorPolicies.recordingSourceAuthors(),
                         AuthorPolicies.recordingCreators())
                 .flatMap(policy -> policy.build().stream());
     }

@@ -9,7 +9,7 @@ import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.access.UserNames;
 
-/** Protects the annotations that name the author of a release and the creator of a service account. */
+/** Protects the annotations that name the author of a release or a Source, and the creator of a service account. */
 final class AuthorPolicies {
     private static final String NAME = "statemesh-authors";
     private static final String USER = "request.userInfo.username";
@@ -23,6 +23,11 @@ final class AuthorPolicies {
     /** Sets the author as the embedded API server does. It needs the MutatingAdmissionPolicy API. */
     static MutatingPolicyBuilder recordingAuthors() {
         return recording(NAME, ApiGroup.GROUP, "applications", "!" + Cel.IS_MASTER, CREATES_RELEASE);
+    }
+
+    static MutatingPolicyBuilder recordingSourceAuthors() {
+        String changesSpec = "(oldObject == null || " + Cel.changedKeys("?spec") + ".size() > 0)";
+        return recording("statemesh-source-authors", ApiGroup.GROUP, "sources", "!" + Cel.IS_MASTER, changesSpec);
     }
 
     static MutatingPolicyBuilder recordingCreators() {

@@ -76,7 +76,7 @@ final class MasterPolicies {
     /** A role binding or a ConfigMap in {@code kube-system} is as powerful as a pod there. */
     static PolicyBuilder objects() {
         return ofMaster("objects")
-                .on("", List.of("configmaps", "persistentvolumeclaims"), CREATE, UPDATE)
+                .on("", List.of("configmaps", "persistentvolumeclaims", "serviceaccounts"), CREATE, UPDATE)
                 .on(RBAC, List.of("roles", "rolebindings"), CREATE, UPDATE)
                 .let("isUsage", "object.kind == 'ConfigMap' && request.namespace == '" + PriceList.NAMESPACE + "'")
                 .require("variables.isUsage || " + IN_SYSTEM + " || " + IN_PROJECT, NO_PROJECT);

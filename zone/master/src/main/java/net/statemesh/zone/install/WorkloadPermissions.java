@@ -80,7 +80,10 @@ final class WorkloadPermissions {
                 Roles.rule(ApiGroup.GROUP, "applications/scale", "update"),
                 Roles.rule("", "persistentvolumeclaims", "list", "watch", "patch"),
                 Roles.rule("", "pods/eviction", "create"),
-                Roles.rule(ApiGroup.GROUP, List.of("sources"), Roles.FOLLOW),
+                Roles.rule(ApiGroup.GROUP, "sources", "list", "watch", "patch"),
+                // The deploy tokens of former members.
+                Roles.rule("", "serviceaccounts", "list", "watch", "patch", "delete"),
+                Roles.rule("authorization.k8s.io", "subjectaccessreviews", "create"),
                 Roles.named(Roles.rule(Roles.RBAC, "rolebindings", "create", "patch", "delete"), SourceNames.BINDING),
                 Roles.named(Roles.rule(Roles.RBAC, "clusterroles", "bind"), ProjectRole.DEVELOPER.clusterRole()),
                 Roles.rule("discovery.k8s.io", "endpointslices", "get", "list", "watch", "create", "update", "delete"),

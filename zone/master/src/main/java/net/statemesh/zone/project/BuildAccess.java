@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
+import java.util.List;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
@@ -18,6 +19,8 @@ import net.statemesh.zone.plan.project.ProjectObjects;
 
 /** Binds the account that runs a project's builds once the project has a Source. */
 final class BuildAccess implements AutoCloseable {
+    static final ResourceDefinitionContext SOURCES = ResourceDefinitionContext.fromResourceType(Source.class);
+
     private final ProjectObjectWriter objects;
     private final SharedIndexInformer<GenericKubernetesResource> sources;
     private final SharedIndexInformer<RoleBinding> bindings;
@@ -28,7 +31,7 @@ final class BuildAccess implements AutoCloseable {
                 object -> changed.accept(object.getMetadata().getNamespace());
         // Untyped, so that no Source can be unreadable.
         sources = ProjectAccess.watch(
-                client.genericKubernetesResources(ResourceDefinitionContext.fromResourceType(Source.class))
+                client.genericKubernetesResources(SOURCES)
                         .inAnyNamespace(),
                 inProject);
         bindings = ProjectAccess.watch(
@@ -47,8 +50,11 @@ final class BuildAccess implements AutoCloseable {
     }
 
     boolean hasSource(String project) {
-        return !ConsistentIndex.read(sources.getIndexer(), Cache.NAMESPACE_INDEX, project)
-                .isEmpty();
+        return !sourcesOf(project).isEmpty();
+    }
+
+    List<GenericKubernetesResource> sourcesOf(String project) {
+        return ConsistentIndex.read(sources.getIndexer(), Cache.NAMESPACE_INDEX, project);
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
+import net.statemesh.api.project.Project;
+import net.statemesh.zone.queue.WorkQueue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
@@ -47,13 +49,17 @@ final class ProjectAccess implements AutoCloseable {
     private final SharedIndexInformer<RoleBinding> memberBindings;
     private final SharedIndexInformer<RoleBinding> consoleBindings;
     private final Optional<BuildAccess> builds;
+    /** Empty on an existing cluster, whose API server records no authors. */
+    private final Optional<FormerMembers> formerMembers;
 
-    /** @param changed is given the name of a project that must be reconciled */
-    ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectObjectWriter objects, Consumer<String> changed) {
+    /** @param queue is given the name of a project that must be reconciled */
+    ProjectAccess(KubernetesClient client, ZoneCache cache, ProjectObjectWriter objects, WorkQueue<String> queue) {
+        Consumer<String> changed = queue::add;
         this.client = client;
         this.cache = cache;
         this.objects = objects;
         builds = cache.runsWorkloads() ? Optional.of(new BuildAccess(client, objects, changed)) : Optional.empty();
+        formerMembers = builds.map(_ -> new FormerMembers(client, queue));
         Consumer<HasMetadata> ofLabel =
                 object -> changed.accept(object.getMetadata().getLabels().getOrDefault(Labels.PROJECT, ""));
         readerRoles = watch(client.rbac().clusterRoles().withLabel(Labels.PROJECT), ofLabel);
@@ -107,6 +113,15 @@ final class ProjectAccess implements AutoCloseable {
         builds.ifPresent(access -> access.reconcile(project, wanted));
     }
 
+    /** Call this after the owner's binding has been written. */
+    void endAccessOfFormerMembers(Project project) {
+        String name = project.getMetadata().getName();
+        formerMembers.ifPresent(former -> former.reconcile(
+                name,
+                ProjectReaders.roles(project, ConsistentIndex.read(memberBindings.getIndexer(), Cache.NAMESPACE_INDEX, name)),
+                builds.orElseThrow().sourcesOf(name)));
+    }
+
     /** Deletes by name, because the informers may not have seen the objects yet. */
     void remove(ProjectObjects project) {
         client.rbac().clusterRoleBindings().withName(project.readerName()).delete();
@@ -134,6 +149,7 @@ final class ProjectAccess implements AutoCloseable {
     @Override
     public void close() {
         builds.ifPresent(BuildAccess::close);
+        formerMembers.ifPresent(FormerMembers::close);
         List.of(readerRoles, readerBindings, releaseRoles, memberBindings, consoleBindings)
                 .forEach(SharedIndexInformer::stop);
     }

@@ -60,7 +60,7 @@ public final class ProjectController implements AutoCloseable {
         this.cache = cache;
         this.pods = pods;
         this.objectWriter = new ProjectObjectWriter(client, cache);
-        this.access = new ProjectAccess(client, cache, objectWriter, queue::add);
+        this.access = new ProjectAccess(client, cache, objectWriter, queue);
         this.removal = new ProjectRemoval(client, cache, pods);
         this.names = new RetiredNames(client, cache);
         this.actor = actor;
@@ -97,6 +97,7 @@ public final class ProjectController implements AutoCloseable {
                     .filter(application -> Claims.countsAgainstQuota(application, fileSystems))
                     .count();
             writeStatus(project, summary.ready(pods.ofProject(name), Math.toIntExact(applications)));
+            access.endAccessOfFormerMembers(project);
         }
     }
 

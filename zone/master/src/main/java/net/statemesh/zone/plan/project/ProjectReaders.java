@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.project;
 
+import net.statemesh.api.project.Project;
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.Collection;
@@ -9,7 +14,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 
-/** Decides who may read a Project besides its primary owner. Pure. */
+/** Decides who may read a Project, and with which role. Pure. */
 public final class ProjectReaders {
     private ProjectReaders() {}
 
@@ -22,12 +27,29 @@ public final class ProjectReaders {
                 .filter(binding -> ProjectRole.ofClusterRole(
                                 binding.getRoleRef().getName())
                         .isPresent())
-                .map(binding -> binding.getMetadata().getLabels().getOrDefault(ProjectRole.MEMBER_LABEL, ""))
+                .map(ProjectReaders::userOf)
                 .filter(Hostnames::isDnsLabel)
                 .distinct()
                 .sorted()
                 .limit(ProjectRole.MAX_MEMBERS)
                 .toList();
+    }
+
+    /** Returns the strongest role of the primary owner and of each member. */
+    public static Map<String, ProjectRole> roles(Project project, Collection<RoleBinding> memberBindings) {
+        Map<String, ProjectRole> roles = new HashMap<>();
+        for (RoleBinding binding : memberBindings) {
+            ProjectRole.ofClusterRole(binding.getRoleRef().getName())
+                    .ifPresent(role -> roles.merge(userOf(binding), role, BinaryOperator.minBy(Comparator.<ProjectRole>naturalOrder())));
+        }
+        if (project.getSpec() != null && project.getSpec().owner() != null) {
+            roles.put(UserNames.canonical(project.getSpec().owner()), ProjectRole.OWNER);
+        }
+        return roles;
+    }
+
+    private static String userOf(RoleBinding binding) {
+        return binding.getMetadata().getLabels().getOrDefault(ProjectRole.MEMBER_LABEL, "");
     }
 
     static Subject account(String user) {
