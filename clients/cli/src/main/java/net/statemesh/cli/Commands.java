@@ -107,7 +107,7 @@ public final class Commands {
             refuseOptionsBeforeVerb(parsed);
             return session.options().showConfig()
                     ? ShowConfig.print(session, parsed)
-                    : new CommandLine.RunLast().execute(parsed);
+                    : session.exitCode(new CommandLine.RunLast().execute(parsed));
         });
         line.setExpandAtFiles(false); // Exec arguments and variable values must arrive as typed.
         line.setCaseInsensitiveEnumValuesAllowed(true);

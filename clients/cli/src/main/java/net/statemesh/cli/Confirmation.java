@@ -12,7 +12,10 @@ import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import picocli.CommandLine.Option;
 
-/** Mixin for destructive commands: they ask for confirmation unless {@code --yes} is given. */
+/**
+ * Mixin for destructive commands: they ask for confirmation unless {@code --yes} is given. After a refusal, the command
+ * only has to return, and the process exits with 1.
+ */
 public final class Confirmation {
     @Option(
             names = {"-y", "--yes"},
@@ -52,6 +55,7 @@ public final class Confirmation {
             boolean agreed = answer != null
                     && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
             if (!agreed) {
+                session.decline();
                 session.console().progress("nothing changed");
             }
             return agreed;

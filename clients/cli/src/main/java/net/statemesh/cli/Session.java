@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
+import net.statemesh.api.error.ErrorKind;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.nio.file.Path;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
@@ -16,7 +18,15 @@ public final class Session {
     private final Environment environment;
     private final GlobalOptions options;
 
+    /** Shared with the sessions that are derived from this one. */
+    private final AtomicBoolean declined;
+
     Session(Environment environment, GlobalOptions options) {
+        this(environment, options, new AtomicBoolean());
+    }
+
+    private Session(Environment environment, GlobalOptions options, AtomicBoolean declined) {
+        this.declined = declined;
         this.environment = environment;
         this.options = options;
     }
@@ -44,7 +54,17 @@ public final class Session {
         changed.data = data;
         changed.quiet = quiet;
         changed.debug = options.debug;
-        return new Session(environment, changed);
+        return new Session(environment, changed, declined);
+    }
+
+    /** Records that the user has declined a confirmation. */
+    void decline() {
+        declined.set(true);
+    }
+
+    /** Returns the exit code for a command's result. A declined command has not succeeded, so {@code &&} must stop. */
+    int exitCode(int result) {
+        return declined.get() ? ErrorKind.USER.exitCode() : result;
     }
 
     public Console console() {

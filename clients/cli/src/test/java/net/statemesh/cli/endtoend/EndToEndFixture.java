@@ -57,6 +57,10 @@ abstract class EndToEndFixture {
     }
 
     static Run run(Map<String, String> variables, Path home, byte[] input, String... arguments) {
+        return run(variables, home, input, false, arguments);
+    }
+
+    static Run run(Map<String, String> variables, Path home, byte[] input, boolean inTerminal, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Environment environment = new Environment(
@@ -65,7 +69,7 @@ abstract class EndToEndFixture {
                 new ByteArrayInputStream(input),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                false,
+                inTerminal,
                 false,
                 false);
         int code = Commands.run(environment, List.of(), arguments);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -239,6 +240,19 @@ class EndToEndTest extends EndToEndFixture {
                 .singleElement()
                 .satisfies(kept -> assertThat(kept.toString()).contains("alice", "\"cpu\":\"4\"", "\"pods\":10"));
         assertThat(run("projects", "create", "kept", "--new").code()).isEqualTo(1);
+    }
+
+    @Test
+    void declinedConfirmationExitsWithOne() {
+        deploy("spared", "ok:1");
+        assertThat(run("projects", "create", "spared").code()).isZero();
+
+        for (String noun : List.of("apps", "projects")) {
+            Run declined = run(Map.of(), home, new byte[] {'n', '\n'}, true, noun, "delete", "spared");
+            assertThat(declined.err()).contains("[y/N]", "nothing changed");
+            assertThat(declined.code()).as(noun).isEqualTo(1);
+            assertThat(run(Map.of(), home, new byte[] {'y', '\n'}, true, noun, "delete", "spared").code()).as(noun).isZero();
+        }
     }
 
     @Test

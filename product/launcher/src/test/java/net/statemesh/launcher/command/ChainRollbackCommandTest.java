@@ -57,6 +57,7 @@ class ChainRollbackCommandTest {
         Typed refused = rollBack("n\n", "--config", config);
         assertThat(refused.err()).contains("[y/N]", "nothing changed");
         assertThat(refused.out()).isEmpty();
+        assertThat(refused.exitCode()).isEqualTo(1);
         Typed agreed = rollBack("", "--config", config, "--yes");
         assertThat(agreed.out()).contains("The node is at block 0, where epoch 1 begins.");
         assertThat(ChainRollbackCommand.question(7, false)).contains("epoch 7", "from other validators");
