@@ -35,7 +35,7 @@ abstract class TrustedAddress extends ZoneSubject<Zone> {
     @Test
     void otherProgramsTrustTheZoneUntilThatIsTakenBack() {
         String url = zone.url(Zone.EXAMPLE);
-        zone.admin().ok("trust");
+        zone.admin().ok("trust", "--system");
         assertThat(zone.shell().run("curl", "-sS", url).succeeded()).contains(PAGE);
         zone.admin().ok("trust", "--remove");
         assertThat(zone.shell().run("curl", "-sS", url).err()).contains("certificate");

@@ -16,8 +16,8 @@ import net.statemesh.launcher.trust.TrustResult.Place;
 import net.statemesh.launcher.trust.TrustResult.State;
 
 /**
- * Whether browsers and programs trust a zone's names: its public authority in the stores of the person who asks, and with root in that
- * of the machine.
+ * Adds a zone's public CA to the user's browsers, which enforce its name constraint. The system store gets it only on
+ * request, because distributions copy that store into Java's, and Java ignores the constraints of a trusted CA.
  */
 public final class Trust {
     private static final RequiredPackage NSS_TOOLS =
@@ -26,18 +26,29 @@ public final class Trust {
     private final Authority authority;
     private final Browsers browsers;
     private final String searchPath;
-    private final boolean root = Preflight.isRoot();
+    private final Optional<TrustStore> system;
+    private final boolean root;
 
     /** Trust in the authority of a certificate's file. */
     public Trust(Path certificate, Environment environment) {
+        this(certificate, environment, SystemStore.find(), Preflight.isRoot());
+    }
+
+    Trust(Path certificate, Environment environment, Optional<TrustStore> system, boolean root) {
+        this.system = system;
+        this.root = root;
         this.authority = Authority.read(certificate);
         this.browsers = new Browsers(
                 environment.home(), Person.behindRoot(environment.variables()).orElse(null));
         this.searchPath = environment.variables().getOrDefault("PATH", "");
     }
 
-    /** Adds it wherever it is missing. A place that refuses keeps no other from being changed. */
-    public TrustResult add() throws IOException {
+    /**
+     * Adds it wherever it is missing. A place that refuses keeps no other from being changed.
+     *
+     * @param inSystem whether the system store should have it; otherwise it is removed from there
+     */
+    public TrustResult add(boolean inSystem) throws IOException {
         List<Place> refused = new ArrayList<>();
         if (!hasTools() && root && browsers.areHere(searchPath)) {
             try {
@@ -50,32 +61,28 @@ public final class Trust {
         if (tools) {
             browsers.prepare();
         }
-        return result(tools, true, refused);
+        return result(tools, true, inSystem, refused);
     }
 
     /** Takes it out of wherever it is. */
     public TrustResult remove() throws IOException {
-        return result(hasTools(), false, List.of());
+        return result(hasTools(), false, false, List.of());
     }
 
     private boolean hasTools() {
         return NSS_TOOLS.missing(searchPath).isEmpty();
     }
 
-    private TrustResult result(boolean tools, boolean wanted, List<Place> refused) throws IOException {
-        List<TrustStore> stores = new ArrayList<>();
-        Optional<TrustStore> system = SystemStore.find();
-        if (root) {
-            system.ifPresent(stores::add);
+    private TrustResult result(boolean tools, boolean inBrowsers, boolean inSystem, List<Place> refused) throws IOException {
+        List<Place> places = new ArrayList<>(refused);
+        boolean differs = system.isPresent() && system.get().holds(authority) != inSystem;
+        if (root && (differs || inSystem == inBrowsers)) {
+            system.ifPresent(store -> places.add(change(store, inSystem)));
         }
         if (tools) {
-            stores.addAll(browsers.stores());
+            browsers.stores().forEach(store -> places.add(change(store, inBrowsers)));
         }
-        List<Place> places = new ArrayList<>(refused);
-        for (TrustStore store : stores) {
-            places.add(change(store, wanted));
-        }
-        boolean left = !root && system.isPresent() && system.get().holds(authority) != wanted;
+        boolean left = !root && differs;
         return new TrustResult(authority.domains(), places, left, tools ? "" : NSS_TOOLS.name());
     }
 

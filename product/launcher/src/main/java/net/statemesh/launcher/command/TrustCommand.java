@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 /** {@code statemesh trust}: exit code 0 unless a place could not be changed, then 2. */
 @Command(
         description = {
-            "Adds the zone's public CA to Chrome, Chromium, Edge and Firefox. As root, it also adds it to the system store that curl uses.",
-            "A name constraint limits the CA to the zone's domain. Browsers and OpenSSL enforce it, but Java does not."
+            "Adds the zone's public CA to Chrome, Chromium, Edge and Firefox.",
+            "A name constraint limits the CA to the zone's domain. Java ignores it, so the CA stays out of the system store, which Java reads."
         },
         mixinStandardHelpOptions = true)
 public final class TrustCommand implements Callable<Integer> {
@@ -39,6 +39,11 @@ public final class TrustCommand implements Callable<Integer> {
     @Option(names = "--remove", description = "Remove the CA from the trust stores.")
     private boolean remove;
 
+    @Option(
+            names = "--system",
+            description = "Also add the CA to the system store, for curl and other programs. Java programs then accept it for any site. Needs root.")
+    private boolean system;
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -50,14 +55,16 @@ public final class TrustCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         ZoneFolder folder = zone == null ? ZoneChoice.ofAnyKind(session) : ZoneChoice.toStart(session, zone);
         Trust trust = new Trust(folder.caCertificate(), session.environment());
-        TrustResult result = remove ? trust.remove() : trust.add();
+        TrustResult result = remove ? trust.remove() : trust.add(system);
         if (!remove && result.places().isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.NOT_TRUSTED,
                     "no trust store could be changed.",
                     List.of("this needs the package " + result.missingPackage()
                             + ", which the command installs when it runs as root"),
-                    List.of(RootOnly.typed(session, command)));
+                    List.of(
+                            RootOnly.typed(session, command),
+                            "without a browser: curl --cacert " + folder.caCertificate() + " URL"));
         }
         if (output.format().isDocument()) {
             session.console().result(Documents.render(output.format(), result));
@@ -71,12 +78,12 @@ public final class TrustCommand implements Callable<Integer> {
         result.places().forEach(place -> session.console().result(line(place)));
         if (result.needsRoot()) {
             session.console()
-                    .progress("  For curl and the other programs of this machine: " + RootOnly.typed(session, command));
+                    .progress((system ? "  To add it to" : "  To remove it from") + " the system store: " + RootOnly.typed(session, command));
         }
         if (!remove) {
             session.console()
                     .progress("  The CA is valid for names below " + String.join(", ", result.domains())
-                            + " and for no other site. Restart any open browsers.");
+                            + (system ? ", but Java programs accept it for any site." : " and for no other site.") + " Restart any open browsers.");
         }
     }
 
