@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli;
 
-import net.statemesh.api.error.ErrorKind;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import net.statemesh.api.error.ErrorKind;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Console;

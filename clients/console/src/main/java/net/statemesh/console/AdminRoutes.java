@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console;
 
-import net.statemesh.api.access.NameReuse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.api.access.LoginErrors;
+import net.statemesh.api.access.NameReuse;
 import net.statemesh.api.access.SignInSetting;
 import net.statemesh.api.access.SignInSettings;
 import net.statemesh.api.project.ProjectSpec;
@@ -78,7 +78,8 @@ record AdminRoutes(ApiClient api) {
                 throw LoginErrors.error(
                         ClientErrors.CONFLICT,
                         sentence,
-                        "choose another name, or for the same person run: statemesh users add " + name + " --reuse-name");
+                        "choose another name, or for the same person run: statemesh users add " + name
+                                + " --reuse-name");
             });
             reuse.assign(name, false);
         }

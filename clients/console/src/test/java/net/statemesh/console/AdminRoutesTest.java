@@ -56,7 +56,10 @@ class AdminRoutesTest {
                 .isEqualTo("deploy token ci in project " + project);
         user.get("/api/session").expect(401);
         administrator.delete("/api/admin/users/" + name).expect(404);
-        assertThat(administrator.post("/api/admin/users", Map.of("name", name, "days", 1)).expect(409).at("/message"))
+        assertThat(administrator
+                        .post("/api/admin/users", Map.of("name", name, "days", 1))
+                        .expect(409)
+                        .at("/message"))
                 .contains("would inherit", project);
     }
 

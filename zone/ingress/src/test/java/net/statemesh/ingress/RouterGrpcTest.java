@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress;
 
-import net.statemesh.api.route.RulesJson;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.StatusException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,10 +14,12 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
@@ -47,6 +46,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RulesJson;
 import net.statemesh.ingress.route.ApplicationRoutes;
 import net.statemesh.ingress.route.Balancing;
 import net.statemesh.ingress.route.Branching;
@@ -225,17 +225,20 @@ class RouterGrpcTest {
         Handling limited = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read("{maxBodyBytes: 1024}"));
         fixture.serve(RouterFixture.claim(RouterFixture.SHOP, "/", limited, server.getPort()));
 
-        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(messageBytes)))
+        assertThatThrownBy(() ->
+                        ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(messageBytes)))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED: SM-INGRESS-110");
         // With its prefix of five bytes, this message just fits.
-        assertThat(ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(1019))).hasSize(1019);
+        assertThat(ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, "x".repeat(1019)))
+                .hasSize(1019);
     }
 
     @Test
     void bodyLimitCountsAllMessagesOfAStream() throws InterruptedException, StatusException {
         Handling limited = Handling.of(Entrypoint.Protocol.HTTP, null, RulesJson.read("{maxBodyBytes: 1024}"));
         fixture.serve(RouterFixture.claim(RouterFixture.SHOP, "/", limited, server.getPort()));
-        BlockingClientCall<String, String> call = ClientCalls.blockingBidiStreamingCall(channel, CHAT, CallOptions.DEFAULT);
+        BlockingClientCall<String, String> call =
+                ClientCalls.blockingBidiStreamingCall(channel, CHAT, CallOptions.DEFAULT);
 
         call.write("x".repeat(600));
         assertThat(call.read()).hasSize(600);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 class RouterInheritedGuardsTest extends RoutedTest {
     private static final String ANN =
             "ann:" + OpenBSDBCrypt.generate("2y", "open sesame".toCharArray(), new byte[16], 4);
-    private static final String LOGIN = "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:open sesame".getBytes(StandardCharsets.UTF_8));
+    private static final String LOGIN = "Authorization: Basic "
+            + Base64.getEncoder().encodeToString("ann:open sesame".getBytes(StandardCharsets.UTF_8));
 
     private RawClient connectToShopWith(String rules) {
         int port = fixture.backend(Backend.echoing()).port();
@@ -37,8 +38,7 @@ class RouterInheritedGuardsTest extends RoutedTest {
 
         assertThat(client.ask("GET", "/").status()).isEqualTo(200);
         assertThat(client.ask("GET", "/%41dmin").status()).isEqualTo(401);
-        assertThat(client.ask("GET", "/admin/users", LOGIN)
-                        .body())
+        assertThat(client.ask("GET", "/admin/users", LOGIN).body())
                 .contains("/admin/users", "X-Forwarded-User: ann", "X-Own: kept");
     }
 

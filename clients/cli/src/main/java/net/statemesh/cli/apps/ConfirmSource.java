@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
-import net.statemesh.cli.ProjectVerb;
-import net.statemesh.machine.Json;
 import com.fasterxml.jackson.databind.JsonNode;
+import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.machine.Json;
 import picocli.CommandLine.Parameters;
 
 /** {@code git confirm}. */
@@ -31,7 +31,9 @@ final class ConfirmSource extends ProjectVerb {
         return Sources.spec(source).refusesBuilds()
                 ? sources.api()
                         .mergePatch(
-                                Sources.path(sources.project(), source.at("/metadata/name").asText()),
+                                Sources.path(
+                                        sources.project(),
+                                        source.at("/metadata/name").asText()),
                                 Json.object().set("spec", Json.object().putNull("suspended")))
                 : source;
     }

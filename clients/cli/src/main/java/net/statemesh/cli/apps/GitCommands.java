@@ -15,7 +15,10 @@ public final class GitCommands {
                 "Deploy an application on every push.",
                 leaf("connect", "Connect a repository, and build it in the zone.", ConnectSource::new),
                 leaf("show", "Show the repository, commit and webhook of an application.", ShowSource::new),
-                leaf("confirm", "Resume a connection that was suspended when its author left the project.", ConfirmSource::new),
+                leaf(
+                        "confirm",
+                        "Resume a connection that was suspended when its author left the project.",
+                        ConfirmSource::new),
                 leaf(
                         "disconnect",
                         "Remove the connection and its builds. The application stays.",

@@ -47,8 +47,9 @@ final class RemoveMember implements Callable<Integer> {
         }
         session.console().done("removed  " + UserNames.canonical(user) + " from project " + name);
         session.console()
-                .progress("  Change the Secrets that they knew, and review the remaining deploy tokens: statemesh tokens list --project "
-                        + name);
+                .progress(
+                        "  Change the Secrets that they knew, and review the remaining deploy tokens: statemesh tokens list --project "
+                                + name);
         return 0;
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.projects;
 
-import net.statemesh.api.access.UserNames;
-import net.statemesh.api.access.NameReuse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -13,6 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.access.NameReuse;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.project.DeletedProjects;
@@ -150,7 +150,9 @@ public final class CreateProject implements Callable<Integer> {
             }
             session.console().done((there ? "updated  " : "created  ") + "project " + name);
             if (owner != null) {
-                String previous = before.map(project -> project.at("/spec/owner").asText()).orElse("");
+                String previous = before.map(
+                                project -> project.at("/spec/owner").asText())
+                        .orElse("");
                 if (!previous.equals(owner) && OwnerWarnings.isUnknown(api, UserNames.canonical(owner))) {
                     new NameReuse(api::list, api::mergePatch).await(name, owner);
                 }

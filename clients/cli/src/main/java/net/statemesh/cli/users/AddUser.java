@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.users;
 
-import net.statemesh.api.access.NameReuse;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.access.NameReuse;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
@@ -63,7 +63,8 @@ public final class AddUser implements Callable<Integer> {
 
     @Option(
             names = "--reuse-name",
-            description = "Give the user the projects and roles that the name already has, such as those of a revoked user.")
+            description =
+                    "Give the user the projects and roles that the name already has, such as those of a revoked user.")
     private boolean reusesName;
 
     @Mixin
@@ -85,7 +86,8 @@ public final class AddUser implements Callable<Integer> {
                 throw new StateMeshException(
                         ClientErrors.CONFLICT,
                         "User '" + name + "' already exists, and credentials cannot be shown again.",
-                        "to replace them: statemesh users revoke " + name + ", then add the user again with --reuse-name",
+                        "to replace them: statemesh users revoke " + name
+                                + ", then add the user again with --reuse-name",
                         "to issue further ones: --renew");
             }
             String zone = Zone.settings(api).name();

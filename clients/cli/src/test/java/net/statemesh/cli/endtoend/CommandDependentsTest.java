@@ -134,7 +134,9 @@ class CommandDependentsTest extends EndToEndFixture {
     private void projectRecreated() {
         ok(admin("members add bob -p team"));
         ok(bob("apps list -p team"));
-        token = Map.of(DeployToken.VARIABLE, ok(admin("tokens create kept --app web -p team")).out());
+        token = Map.of(
+                DeployToken.VARIABLE,
+                ok(admin("tokens create kept --app web -p team")).out());
 
         ok(admin("projects delete team --yes"));
         ok(admin("projects create team --owner eve --reuse-name"));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -251,7 +251,10 @@ class EndToEndTest extends EndToEndFixture {
             Run declined = run(Map.of(), home, new byte[] {'n', '\n'}, true, noun, "delete", "spared");
             assertThat(declined.err()).contains("[y/N]", "nothing changed");
             assertThat(declined.code()).as(noun).isEqualTo(1);
-            assertThat(run(Map.of(), home, new byte[] {'y', '\n'}, true, noun, "delete", "spared").code()).as(noun).isZero();
+            assertThat(run(Map.of(), home, new byte[] {'y', '\n'}, true, noun, "delete", "spared")
+                            .code())
+                    .as(noun)
+                    .isZero();
         }
     }
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
-import net.statemesh.cli.application.Sources;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +23,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.access.UserObjects;
+import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
@@ -37,6 +35,8 @@ import net.statemesh.machine.AtomicFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UserCommandsTest extends EndToEndFixture {
     private static final int NOT_AUTHORISED = 4;
@@ -129,7 +129,8 @@ class UserCommandsTest extends EndToEndFixture {
         "demoted, members add demoted-two --role developer, false",
         "replaced, projects create replaced --owner replaced-one, true"
     })
-    void formerOwnerLosesTheirTokensAndConnections(String project, String change, boolean isSuspended) throws IOException {
+    void formerOwnerLosesTheirTokensAndConnections(String project, String change, boolean isSuspended)
+            throws IOException {
         boolean isPrimary = change.startsWith("projects");
         String staying = add(project + "-one");
         String leaving = add(project + "-two");
@@ -148,21 +149,27 @@ class UserCommandsTest extends EndToEndFixture {
             ok(run((isPrimary ? change : change + " -p " + project).split(" ", -1)));
 
             await().atMost(PATIENCE).untilAsserted(() -> {
-                assertThat(ok(run("tokens", "list", "-p", project))).contains("of-admin", "kept").doesNotContain("ended");
-                assertThat(ok(run("git", "show", "ended", "-p", project)).contains("Suspended")).isEqualTo(isSuspended);
+                assertThat(ok(run("tokens", "list", "-p", project)))
+                        .contains("of-admin", "kept")
+                        .doesNotContain("ended");
+                assertThat(ok(run("git", "show", "ended", "-p", project)).contains("Suspended"))
+                        .isEqualTo(isSuspended);
             });
             assertThat(run(token, laptop, deploy).code()).isEqualTo(NOT_AUTHORISED);
             assertThat(ok(run("git", "show", "kept", "-p", project))).doesNotContain("Suspended");
 
             ok(login(staying));
             assertThat(ok(user("git", "confirm", "ended", "-p", project))).doesNotContain("Suspended");
-            assertThat(admin.get(Sources.path(project, "ended")).at("/metadata/annotations").toString())
+            assertThat(admin.get(Sources.path(project, "ended"))
+                            .at("/metadata/annotations")
+                            .toString())
                     .contains(project + (isSuspended ? "-one" : "-two"));
         }
     }
 
     /** Returns the environment with the token. */
-    private Map<String, String> connectAndCreateToken(String credentials, String project, String name) throws IOException {
+    private Map<String, String> connectAndCreateToken(String credentials, String project, String name)
+            throws IOException {
         Path folder = laptop.resolve(name);
         ok(login(credentials, "--data", folder.toString()));
         try (ApiClient api = new ApiClient(Kubeconfig.read(folder.resolve("kubeconfig")))) {

@@ -124,7 +124,9 @@ class BuildRunnerTest {
     @Test
     void suspendedConnectionDeploysNothing() throws InterruptedException {
         String begun = running();
-        api.mergePatch(Sources.path(project, "shop"), Json.object().set("spec", Json.object().put("suspended", true)));
+        api.mergePatch(
+                Sources.path(project, "shop"),
+                Json.object().set("spec", Json.object().put("suspended", true)));
 
         finish(begun, Phase.CANCELLED);
         assertThat(ended(push(), Phase.CANCELLED).message()).contains("statemesh git confirm shop");

@@ -100,9 +100,10 @@ final class EmbeddedApi {
                 List.of("replicas", "stopped"),
                 List.of(MasterAssembly.USER));
         AuthorStamp creators = new AuthorStamp("serviceaccounts", Annotations.AUTHOR, List.of(), List.of());
-        AuthorStamp connectors =
-                new AuthorStamp("sources." + ApiGroup.GROUP, Annotations.AUTHOR, List.of(), List.of(MasterAssembly.USER));
-        return ApiServer.start(config, new EmbeddedAuditLog(state, Clock.systemUTC()), List.of(authors, creators, connectors));
+        AuthorStamp connectors = new AuthorStamp(
+                "sources." + ApiGroup.GROUP, Annotations.AUTHOR, List.of(), List.of(MasterAssembly.USER));
+        return ApiServer.start(
+                config, new EmbeddedAuditLog(state, Clock.systemUTC()), List.of(authors, creators, connectors));
     }
 
     /** @param manifests the objects that the zone's components need */

@@ -73,7 +73,8 @@ public final class Trust {
         return NSS_TOOLS.missing(searchPath).isEmpty();
     }
 
-    private TrustResult result(boolean tools, boolean inBrowsers, boolean inSystem, List<Place> refused) throws IOException {
+    private TrustResult result(boolean tools, boolean inBrowsers, boolean inSystem, List<Place> refused)
+            throws IOException {
         List<Place> places = new ArrayList<>(refused);
         boolean differs = system.isPresent() && system.get().holds(authority) != inSystem;
         if (root && (differs || inSystem == inBrowsers)) {

@@ -47,15 +47,19 @@ class TrustTest {
         assertThat(anchors).isNotEmptyDirectory();
         assertThat(trust(false).add(false).needsRoot()).isTrue();
 
-        assertThat(trust(true).add(false).places()).map(TrustResult.Place::state).containsExactly(TrustResult.State.REMOVED);
+        assertThat(trust(true).add(false).places())
+                .map(TrustResult.Place::state)
+                .containsExactly(TrustResult.State.REMOVED);
         assertThat(anchors).isEmptyDirectory();
     }
 
     private Trust trust(boolean root) throws IOException {
-        Map<String, String> noPrograms = Map.of("PATH", Files.createDirectories(home.resolve("bin")).toString());
+        Map<String, String> noPrograms =
+                Map.of("PATH", Files.createDirectories(home.resolve("bin")).toString());
         return new Trust(
                 home.resolve("ca.crt"),
-                new Environment(noPrograms, home, InputStream.nullInputStream(), System.out, System.err, false, false, false),
+                new Environment(
+                        noPrograms, home, InputStream.nullInputStream(), System.out, System.err, false, false, false),
                 Optional.of(new SystemStore(anchors, ".crt", List.of("true"))),
                 root);
     }

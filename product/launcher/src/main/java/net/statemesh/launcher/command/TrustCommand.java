@@ -41,7 +41,8 @@ public final class TrustCommand implements Callable<Integer> {
 
     @Option(
             names = "--system",
-            description = "Also add the CA to the system store, for curl and other programs. Java programs then accept it for any site. Needs root.")
+            description =
+                    "Also add the CA to the system store, for curl and other programs. Java programs then accept it for any site. Needs root.")
     private boolean system;
 
     @Mixin
@@ -78,12 +79,14 @@ public final class TrustCommand implements Callable<Integer> {
         result.places().forEach(place -> session.console().result(line(place)));
         if (result.needsRoot()) {
             session.console()
-                    .progress((system ? "  To add it to" : "  To remove it from") + " the system store: " + RootOnly.typed(session, command));
+                    .progress((system ? "  To add it to" : "  To remove it from") + " the system store: "
+                            + RootOnly.typed(session, command));
         }
         if (!remove) {
             session.console()
                     .progress("  The CA is valid for names below " + String.join(", ", result.domains())
-                            + (system ? ", but Java programs accept it for any site." : " and for no other site.") + " Restart any open browsers.");
+                            + (system ? ", but Java programs accept it for any site." : " and for no other site.")
+                            + " Restart any open browsers.");
         }
     }
 

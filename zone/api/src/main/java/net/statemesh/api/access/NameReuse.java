@@ -37,7 +37,8 @@ public record NameReuse(Function<String, List<JsonNode>> list, BiConsumer<String
     /** Returns a sentence about the access that a new user would inherit, if there is any. */
     public Optional<String> problem(String user) {
         Stream<String> owned = list.apply(PROJECTS).stream()
-                .filter(project -> UserNames.canonical(project.at("/spec/owner").asText()).equals(user))
+                .filter(project ->
+                        UserNames.canonical(project.at("/spec/owner").asText()).equals(user))
                 .filter(project -> !awaits(project, user))
                 .map(project -> "project " + name(project));
         Stream<String> bound = Stream.of("rolebindings", "clusterrolebindings")

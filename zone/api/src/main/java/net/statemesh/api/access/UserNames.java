@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.access;
 
-import net.statemesh.api.Hostnames;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.SystemNames;
 
 /**

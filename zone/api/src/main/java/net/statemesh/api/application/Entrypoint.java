@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.application;
 
-import net.statemesh.api.validation.RuleValidation;
-import net.statemesh.api.route.Precedence;
-import net.statemesh.api.route.RequestMatch;
-import net.statemesh.api.route.RouteClaim;
-import net.statemesh.api.route.Refused;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -17,8 +12,13 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.Objects;
+import net.statemesh.api.route.Precedence;
+import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RequestMatch;
+import net.statemesh.api.route.RouteClaim;
 import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
+import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**

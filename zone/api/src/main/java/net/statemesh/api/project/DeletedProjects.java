@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.project;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.UserNames;

@@ -63,7 +63,8 @@ public record SourceSpec(
         @Nullable
         SourceSettings settings,
 
-        @JsonPropertyDescription("Whether builds are refused. The zone sets it when the user who last changed the spec leaves the project.")
+        @JsonPropertyDescription(
+                "Whether builds are refused. The zone sets it when the user who last changed the spec leaves the project.")
         @Nullable
         Boolean suspended) {
     public static final String REPOSITORY_PATTERN = "^https?://[^/@?# ]+/[^@?# ]*$";

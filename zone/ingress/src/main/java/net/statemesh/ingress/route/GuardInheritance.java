@@ -59,7 +59,8 @@ final class GuardInheritance {
         List<BackendGuard> accumulated = applicable.stream()
                 .map(guard -> guard.with(accumulate(guard, applicable, own.rules())))
                 .toList();
-        return accumulated.stream().allMatch(guard -> !guard.isRefused() && guard.rules().equals(own.rules()))
+        return accumulated.stream()
+                        .allMatch(guard -> !guard.isRefused() && guard.rules().equals(own.rules()))
                 ? List.of()
                 : accumulated;
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.ingress.route;
 
-import net.statemesh.api.route.RouteClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.BackendIds;
 import net.statemesh.api.route.Precedence;
 import net.statemesh.api.route.Refused;
+import net.statemesh.api.route.RouteClaim;
 import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
 
@@ -65,7 +65,11 @@ final class HostPaths {
 
         private RouteClaim routeClaim() {
             return RouteClaim.of(
-                    isHttp(), claim.path(), claim.exact(), Handling.branchingOf(claim.handling()).match(), precedence());
+                    isHttp(),
+                    claim.path(),
+                    claim.exact(),
+                    Handling.branchingOf(claim.handling()).match(),
+                    precedence());
         }
     }
 

@@ -57,8 +57,11 @@ public final class HostRoutes {
         boolean hasCertificates = paths.stream().anyMatch(path -> path.rules().clientAuthority() != null);
         for (HostPaths.Claimed path : paths) {
             List<BackendGuard> guards = inheritance.of(path, backends.guardsBehind(path));
-            PathRoute route =
-                    kept(previous, path.by(), path.isHttp() ? path.claim() : forConnections(path, guards, hasCertificates), demands);
+            PathRoute route = kept(
+                    previous,
+                    path.by(),
+                    path.isHttp() ? path.claim() : forConnections(path, guards, hasCertificates),
+                    demands);
             routes.add(route);
             if (path.isHttp() && !guards.isEmpty()) {
                 inherited = inherited == null ? new InheritedGuards() : inherited;
@@ -76,7 +79,8 @@ public final class HostRoutes {
     /**
      * A connection can reach every path of its backend, so it can inherit only a guard that all guarded paths agree on.
      */
-    private static ApplicationRoutes.PathClaim forConnections(HostPaths.Claimed path, List<BackendGuard> guards, boolean hasCertificates) {
+    private static ApplicationRoutes.PathClaim forConnections(
+            HostPaths.Claimed path, List<BackendGuard> guards, boolean hasCertificates) {
         if (guards.isEmpty()) {
             return path.claim();
         }

@@ -39,12 +39,19 @@ final class InheritedGuards {
     }
 
     /** @param previous its variants pass on what their rules remember, such as verified passwords */
-    void add(PathRoute open, HostPaths.Claimed claimed, List<BackendGuard> guards, boolean hasCertificates, @Nullable InheritedGuards previous) {
+    void add(
+            PathRoute open,
+            HostPaths.Claimed claimed,
+            List<BackendGuard> guards,
+            boolean hasCertificates,
+            @Nullable InheritedGuards previous) {
         List<Variant> variants = new ArrayList<>();
         for (BackendGuard guard : guards) {
             PathRoute before = previous == null ? null : previous.variantOf(open, guard);
             Variant variant = new Variant(
-                    open, guard, new PathRoute(claimed.by(), guard.appliedTo(claimed, hasCertificates), open.demand(), before));
+                    open,
+                    guard,
+                    new PathRoute(claimed.by(), guard.appliedTo(claimed, hasCertificates), open.demand(), before));
             variants.add(variant);
             ofVariant.put(variant.route, variant);
         }

@@ -4,9 +4,9 @@ package net.statemesh.ingress.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -86,9 +86,13 @@ class AccumulatedGuardsTest {
 
     @Test
     void clientCertificateIsInheritedWithinItsHostAndClosesOthers() {
-        CertificateAuthority authority =
-                CertificateAuthority.create("staff", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom());
-        route(STAFF, "/", "clientAuthority: '" + PemFiles.text(List.of(authority.certificate())).replace("\n", "\\n") + "'");
+        CertificateAuthority authority = CertificateAuthority.create(
+                "staff", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom());
+        route(
+                STAFF,
+                "/",
+                "clientAuthority: '"
+                        + PemFiles.text(List.of(authority.certificate())).replace("\n", "\\n") + "'");
         route(STAFF, "/admin", ANN);
         route(SHOP, "/", BOB);
 
@@ -118,7 +122,8 @@ class AccumulatedGuardsTest {
     }
 
     private void claim(String host, String path, Handling handling) {
-        claims.add(new ApplicationRoutes.PathClaim(host, path, false, 80, Balancing.ROUND_ROBIN, List.of(), null, handling));
+        claims.add(new ApplicationRoutes.PathClaim(
+                host, path, false, 80, Balancing.ROUND_ROBIN, List.of(), null, handling));
     }
 
     private HostRoutes host(String name) {

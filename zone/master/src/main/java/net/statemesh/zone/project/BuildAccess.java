@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
-import java.util.List;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
@@ -9,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import net.statemesh.api.ConsistentIndex;
@@ -30,10 +30,7 @@ final class BuildAccess implements AutoCloseable {
         Consumer<HasMetadata> inProject =
                 object -> changed.accept(object.getMetadata().getNamespace());
         // Untyped, so that no Source can be unreadable.
-        sources = ProjectAccess.watch(
-                client.genericKubernetesResources(SOURCES)
-                        .inAnyNamespace(),
-                inProject);
+        sources = ProjectAccess.watch(client.genericKubernetesResources(SOURCES).inAnyNamespace(), inProject);
         bindings = ProjectAccess.watch(
                 client.rbac().roleBindings().inAnyNamespace().withField("metadata.name", SourceNames.BINDING),
                 inProject);

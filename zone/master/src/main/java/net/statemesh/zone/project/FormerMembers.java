@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
-import net.statemesh.api.ConsistentIndex;
-import net.statemesh.api.ObjectMetadata;
-import net.statemesh.zone.queue.WorkQueue;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -21,10 +18,13 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ConsistentIndex;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.source.Source;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.queue.WorkQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,11 +92,19 @@ final class FormerMembers implements AutoCloseable {
         SubjectAccessReview review = new SubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withUser(author(object))
-                .withGroups("system:authenticated", "system:serviceaccounts", "system:serviceaccounts:" + UserNames.NAMESPACE)
+                .withGroups(
+                        "system:authenticated",
+                        "system:serviceaccounts",
+                        "system:serviceaccounts:" + UserNames.NAMESPACE)
                 .withResourceAttributes(permission)
                 .endSpec()
                 .build();
-        if (client.authorization().v1().subjectAccessReview().create(review).getStatus().getAllowed()) {
+        if (client.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(review)
+                .getStatus()
+                .getAllowed()) {
             projects.addAfter(permission.getNamespace(), RECHECK);
             return false;
         }
@@ -106,7 +114,8 @@ final class FormerMembers implements AutoCloseable {
     /** A finalizer would keep the token valid. None can be added once the deletion has begun. */
     private void revoke(ServiceAccount token) {
         if (token.isMarkedForDeletion()) {
-            client.resource(token).patch(MERGE, """
+            client.resource(token)
+                    .patch(MERGE, """
                     {"metadata": {"resourceVersion": "%s", "finalizers": null}}""".formatted(token.getMetadata().getResourceVersion()));
         } else {
             ExactDeletion.delete(client, token);
@@ -116,7 +125,8 @@ final class FormerMembers implements AutoCloseable {
 
     private void suspend(GenericKubernetesResource source) {
         client.genericKubernetesResources(BuildAccess.SOURCES).resource(source).patch(MERGE, """
-                {"metadata": {"resourceVersion": "%s"}, "spec": {"suspended": true}}""".formatted(source.getMetadata().getResourceVersion()));
+                {"metadata": {"resourceVersion": "%s"}, "spec": {"suspended": true}}""".formatted(
+                        source.getMetadata().getResourceVersion()));
         log("source-suspended", source);
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
-import net.statemesh.api.project.Project;
-import net.statemesh.zone.queue.WorkQueue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
@@ -26,12 +24,14 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.source.SourceNames;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import net.statemesh.zone.plan.project.ProjectReaders;
+import net.statemesh.zone.queue.WorkQueue;
 
 /**
  * Maintains the RBAC rules that must list objects by name: an owner can read only their own Projects, and a deploy
@@ -118,7 +118,8 @@ final class ProjectAccess implements AutoCloseable {
         String name = project.getMetadata().getName();
         formerMembers.ifPresent(former -> former.reconcile(
                 name,
-                ProjectReaders.roles(project, ConsistentIndex.read(memberBindings.getIndexer(), Cache.NAMESPACE_INDEX, name)),
+                ProjectReaders.roles(
+                        project, ConsistentIndex.read(memberBindings.getIndexer(), Cache.NAMESPACE_INDEX, name)),
                 builds.orElseThrow().sourcesOf(name)));
     }
 

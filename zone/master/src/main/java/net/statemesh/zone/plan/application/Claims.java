@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
-import net.statemesh.api.route.RouteClaim;
-import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Collection;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Reason;
@@ -20,6 +19,7 @@ import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.project.ProjectQuota;
+import net.statemesh.api.route.RouteClaim;
 import net.statemesh.api.validation.HostOwners;
 import net.statemesh.api.validation.Violation;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,8 @@ public final class Claims implements HostOwners {
         Route own = new Route(asking, entrypoint.routeClaim());
         boolean isNew = !holds(asking, host);
         Stream<Route> others = all.stream()
-                .filter(other -> project(other).equals(project(asking)) && OLDEST_ROUTE_FIRST.compare(other, asking) != 0)
+                .filter(other ->
+                        project(other).equals(project(asking)) && OLDEST_ROUTE_FIRST.compare(other, asking) != 0)
                 .filter(other -> other.getMetadata().getDeletionTimestamp() == null && other.getSpec() != null)
                 .filter(other -> holds(other, host) || (isNew && isOlder(other)))
                 .flatMap(other -> other.getSpec().entrypoints().stream()

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.project;
 
-import net.statemesh.api.project.Project;
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.project.Project;
 
 /** Decides who may read a Project, and with which role. Pure. */
 public final class ProjectReaders {
@@ -40,7 +40,8 @@ public final class ProjectReaders {
         Map<String, ProjectRole> roles = new HashMap<>();
         for (RoleBinding binding : memberBindings) {
             ProjectRole.ofClusterRole(binding.getRoleRef().getName())
-                    .ifPresent(role -> roles.merge(userOf(binding), role, BinaryOperator.minBy(Comparator.<ProjectRole>naturalOrder())));
+                    .ifPresent(role -> roles.merge(
+                            userOf(binding), role, BinaryOperator.minBy(Comparator.<ProjectRole>naturalOrder())));
         }
         if (project.getSpec() != null && project.getSpec().owner() != null) {
             roles.put(UserNames.canonical(project.getSpec().owner()), ProjectRole.OWNER);

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
-import net.statemesh.api.route.RulesJson;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Condition;
 import net.statemesh.api.ConditionTypes;
@@ -21,6 +20,7 @@ import net.statemesh.api.application.Phase;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.ProjectQuota;
+import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.Test;
 
 class ClaimsTest {
@@ -109,7 +109,8 @@ class ClaimsTest {
         Application sister = application("team", "c", "2026-01-03T00:00:00Z");
         sister.getMetadata().setName("sister");
         sister.setSpec(ApplicationSpec.of(Fixture.WEB)
-                .entrypoints(List.of(new Entrypoint(HOST, path, Entrypoint.PathType.PREFIX, 8080).withRules(RulesJson.read(rules))))
+                .entrypoints(List.of(
+                        new Entrypoint(HOST, path, Entrypoint.PathType.PREFIX, 8080).withRules(RulesJson.read(rules))))
                 .build());
         return sister;
     }

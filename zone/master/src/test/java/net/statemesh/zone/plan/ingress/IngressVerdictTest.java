@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.ingress;
 
-import net.statemesh.api.route.RouteRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -13,6 +12,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.domain.CustomDomain;
+import net.statemesh.api.route.RouteRules;
 import net.statemesh.api.route.RulesJson;
 import org.junit.jupiter.api.Test;
 
