@@ -13,7 +13,9 @@ import java.util.UUID;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.domain.DomainStatus;
+import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.project.ProjectPhase;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.zone.plan.certificate.DomainClaim;
 import org.junit.jupiter.api.AfterAll;
@@ -227,7 +229,12 @@ class MasterDomainsTest extends MasterFixture {
                 zone.admin().resources(Project.class).withName(project).delete();
                 await().until(() -> zone.project(project) == null
                         && zone.admin().namespaces().withName(project).get() == null);
-                zone.addProject(project, ProjectSpec.ownedBy("eve"));
+                Project successor = new Project();
+                successor.getMetadata().setName(project);
+                successor.getMetadata().setAnnotations(Map.of(DeletedProjects.REUSE, "true"));
+                successor.setSpec(ProjectSpec.ownedBy("eve"));
+                zone.admin().resource(successor).create();
+                await().until(() -> zone.project(project).getStatus().phase() == ProjectPhase.READY);
             }
             default -> throw new IllegalArgumentException(change);
         }

@@ -16,6 +16,7 @@ import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.project.DeletedProjects;
 import net.statemesh.cli.access.AuditTrail;
+import net.statemesh.cli.access.UserObjects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
@@ -81,7 +82,11 @@ class SelfServiceTest {
         ObjectNode deleted = TokenAccounts.object("v1", "ConfigMap", DeletedProjects.CONFIG_MAP);
         IntStream.range(0, 4)
                 .forEach(i -> deleted.withObject("/data").put("gone-" + i, "99999999999 self-service " + user));
-        console.administrator().create("/api/v1/namespaces/" + SystemNames.NAMESPACE + "/configmaps", deleted);
+        // The master may have recorded the projects that other tests deleted.
+        String maps = "/api/v1/namespaces/" + SystemNames.NAMESPACE + "/configmaps";
+        if (!UserObjects.create(console.administrator(), maps, deleted)) {
+            console.administrator().mergePatch(DeletedProjects.PATH, deleted);
+        }
 
         create(browser, "fifth").expect(409);
 
