@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import net.statemesh.api.error.StateMeshException;
 
 /**
@@ -31,14 +32,14 @@ record SiteFolder(SortedMap<String, Page> files) {
 
     record Page(Path file, long sizeBytes) {}
 
-    static SiteFolder read(Path folder) {
+    static SiteFolder read(Path folder, Predicate<String> withheld) {
         if (!Files.isDirectory(folder)) {
             throw failure(
                     "'" + folder + "' is " + (Files.exists(folder) ? "not a folder." : "not there."),
                     "give a folder that exists");
         }
         try {
-            Visitor visitor = new Visitor(folder);
+            Visitor visitor = new Visitor(folder, withheld);
             Files.walkFileTree(folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, visitor);
             return new SiteFolder(Collections.unmodifiableSortedMap(visitor.files));
         } catch (IOException e) {
@@ -58,10 +59,12 @@ record SiteFolder(SortedMap<String, Page> files) {
     private static final class Visitor extends SimpleFileVisitor<Path> {
         private final Path folder;
         private final Path real;
+        private final Predicate<String> withheld;
         private final TreeMap<String, Page> files = new TreeMap<>();
         private long sizeBytes;
 
-        Visitor(Path folder) throws IOException {
+        Visitor(Path folder, Predicate<String> withheld) throws IOException {
+            this.withheld = withheld;
             this.folder = folder;
             this.real = folder.toRealPath();
         }
@@ -71,7 +74,7 @@ record SiteFolder(SortedMap<String, Page> files) {
             if (directory.equals(folder)) {
                 return FileVisitResult.CONTINUE;
             }
-            if (hidden(directory)) {
+            if (omitted(directory)) {
                 return FileVisitResult.SKIP_SUBTREE;
             }
             checkInside(directory);
@@ -80,7 +83,7 @@ record SiteFolder(SortedMap<String, Page> files) {
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            if (hidden(file)) {
+            if (omitted(file)) {
                 return FileVisitResult.CONTINUE;
             }
             checkInside(file);
@@ -107,7 +110,7 @@ record SiteFolder(SortedMap<String, Page> files) {
 
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
-            if (hidden(file)) {
+            if (omitted(file)) {
                 return FileVisitResult.CONTINUE;
             }
             if (cause instanceof FileSystemLoopException) {
@@ -116,9 +119,9 @@ record SiteFolder(SortedMap<String, Page> files) {
             throw cause;
         }
 
-        private boolean hidden(Path path) {
+        private boolean omitted(Path path) {
             String name = String.valueOf(path.getFileName());
-            return name.startsWith(".") && !name.equals(".well-known");
+            return (name.startsWith(".") && !name.equals(".well-known")) || withheld.test(relative(path));
         }
 
         private void checkInside(Path path) throws IOException {

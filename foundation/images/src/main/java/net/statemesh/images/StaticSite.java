@@ -34,7 +34,7 @@ public final class StaticSite {
 
     /** Describes the same image without packing it, so that it can be streamed layer by layer. */
     public static ImageBuilder describe(Path folder, SiteOptions options) {
-        SiteFolder site = read(folder);
+        SiteFolder site = read(folder, options);
         ImageBuilder image = new ImageBuilder()
                 .file("bin/busybox", HostProgram.statically(BUSYBOX, PACKAGES), 0755)
                 .file("bin/init", HostProgram.statically(PauseImage.CATATONIT, PACKAGES), 0755)
@@ -53,8 +53,8 @@ public final class StaticSite {
     }
 
     /** Throws if the folder could not be packed. It needs none of the programs that go into the image. */
-    public static void check(Path folder) {
-        read(folder);
+    public static void check(Path folder, SiteOptions options) {
+        read(folder, options);
     }
 
     /** The executables and libraries of this machine that go into the image. Throws if one is missing. */
@@ -65,8 +65,8 @@ public final class StaticSite {
         return files;
     }
 
-    private static SiteFolder read(Path folder) {
-        SiteFolder site = SiteFolder.read(folder);
+    private static SiteFolder read(Path folder, SiteOptions options) {
+        SiteFolder site = SiteFolder.read(folder, options.withheld());
         if (!site.files().containsKey("index.html")) {
             throw new StateMeshException(
                     ImageErrors.FOLDER,

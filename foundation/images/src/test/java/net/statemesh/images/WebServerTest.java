@@ -172,7 +172,7 @@ class WebServerTest {
     void aSinglePageApplicationAnswersForEveryPath() throws IOException {
         write("index.html", "application");
         write("assets/app.js", "script");
-        try (ServedSite served = new ServedSite(site, first, new SiteOptions(true))) {
+        try (ServedSite served = new ServedSite(site, first, new SiteOptions(true, _ -> false))) {
             for (String path : List.of("/", "/users/42", "/users/42/", "/assets/", "/a%20b%3Fc")) {
                 HttpResponse<byte[]> answer = served.get(path);
                 assertThat(answer.statusCode()).as(path).isEqualTo(200);

@@ -30,7 +30,9 @@ public record SourceArchive(BuildSettings settings, List<Entry> entries, boolean
     public static final String OUTSIDE_DOCKERFILE = "Dockerfile";
 
     /** Paths are relative to the archive and use slashes. */
-    public sealed interface Entry {}
+    public sealed interface Entry {
+        String path();
+    }
 
     public record Directory(String path, int mode) implements Entry {
         public Directory(String path) {

@@ -59,7 +59,7 @@ record FolderArchive(Path folder) {
             return FolderListing.dockerContext(folder, folder.resolve(plan.file()));
         }
         return plan.steps() == null
-                ? FolderListing.visible(folder)
+                ? FolderListing.visible(folder, files::withholds)
                 : new TreeSet<>(files.kept().paths());
     }
 

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.DeployListener;
@@ -22,6 +25,7 @@ import net.statemesh.cli.source.folder.SourceFolder;
 import net.statemesh.cli.source.git.LfsPointers;
 import net.statemesh.images.BuildOptions;
 import net.statemesh.images.DockerfileBuild;
+import net.statemesh.images.ImageErrors;
 import net.statemesh.images.SiteOptions;
 import net.statemesh.images.StaticSite;
 import net.statemesh.images.WorkFolder;
@@ -32,6 +36,8 @@ import net.statemesh.images.WorkFolder;
  */
 public final class FolderBuild {
     private static final Pattern SETS_PORT = Pattern.compile("(?m)^\\h*(?i:ENV)\\h+(?:PORT[\\h=]|.*\\hPORT=)");
+
+    private static final int MAX_NAMED = 8;
 
     private final LocalFolder source;
     private final BuildSettings settings;
@@ -47,6 +53,7 @@ public final class FolderBuild {
         this.files = source.files();
         this.plan = Recognition.plan(source.toString(), files.top(), files::kept, files::published, overrides);
         refuseUnusedSettings();
+        refuseIgnoredIndex();
         this.dockerfile = plan.steps() != null
                 ? plan.steps().dockerfile()
                 : plan.kind() == SourceKind.DOCKERFILE ? source.dockerfile(plan.file()) : "";
@@ -63,7 +70,7 @@ public final class FolderBuild {
     BuiltImage preview(String image, DeployListener listener) {
         announce(listener);
         if (plan.kind() == SourceKind.PAGES) {
-            StaticSite.check(source.path());
+            StaticSite.check(source.path(), siteOptions());
         }
         return result(named(image));
     }
@@ -75,14 +82,24 @@ public final class FolderBuild {
         }
         return result(
                 plan.kind() == SourceKind.PAGES
-                        ? named(engine.packSite(source.path(), new SiteOptions(settings.singlePage())))
+                        ? named(engine.packSite(source.path(), siteOptions()))
                         : engine.build(
                                 source.path(),
                                 new BuildOptions(Path.of(plan.file()), settings.target(), settings.arguments())));
     }
 
+    private SiteOptions siteOptions() {
+        return new SiteOptions(settings.singlePage(), files::withholds);
+    }
+
     private void announce(DeployListener listener) {
         listener.buildPlan(PlanText.summary(plan), dockerfile);
+        SortedSet<String> withheld = plan.kind() == SourceKind.PAGES ? files.withheld() : new TreeSet<>();
+        if (!withheld.isEmpty()) {
+            listener.progress("  ! ignore files keep these out of the site: "
+                    + withheld.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                    + (withheld.size() > MAX_NAMED ? ", …" : "") + " → !PATH in .statemeshignore publishes one");
+        }
         if (source.origin() == SourceFolder.Origin.COMMIT) {
             return; // The checkout has fetched its files from Git LFS.
         }
@@ -104,9 +121,11 @@ public final class FolderBuild {
             Path pages = Files.createDirectory(work.path().resolve("pages"));
             engine.exportRecipe(context, dockerfile, settings.arguments(), pages);
             if (settings.pages() == null) {
-                ServerCode.refuseInOutput(source.toString(), new SourceFolder(pages, true).published());
+                ServerCode.refuseInOutput(
+                        source.toString(), new SourceFolder(pages, SourceFolder.Origin.SELECTION).published());
             }
-            return named(engine.packSite(pages, new SiteOptions(settings.singlePage() || steps.singlePage())));
+            return named(
+                    engine.packSite(pages, new SiteOptions(settings.singlePage() || steps.singlePage(), _ -> false)));
         } catch (IOException e) {
             throw LocalFolder.notPrepared(source, e);
         }
@@ -128,6 +147,18 @@ public final class FolderBuild {
 
     private static DockerfileBuild.Built named(String image) {
         return new DockerfileBuild.Built(image, List.of(), List.of());
+    }
+
+    private void refuseIgnoredIndex() {
+        if (plan.kind() == SourceKind.PAGES
+                && files.top().paths().contains(plan.file())
+                && files.withholds(plan.file())) {
+            throw new StateMeshException(
+                    ImageErrors.FOLDER,
+                    "An ignore file excludes the " + plan.file() + " of '" + source
+                            + "', and ignored files are not published.",
+                    "add the line !" + plan.file() + " to .statemeshignore in that folder");
+        }
     }
 
     private void refuseUnusedSettings() {

@@ -66,6 +66,14 @@ public final class IgnoreRules {
         return false;
     }
 
+    /** Drops the patterns that match every name in a folder, which is given with a trailing slash. */
+    public IgnoreRules withoutCatchAll(String folder) {
+        // No pattern can name a file that is called NUL, so only a wildcard matches it.
+        return new IgnoreRules(rules.stream()
+                .filter(rule -> !rule.path().matcher(folder + '\0').matches())
+                .toList());
+    }
+
     public boolean hasExceptions() {
         return rules.stream().anyMatch(Rule::keeps);
     }

@@ -40,7 +40,7 @@ public final class Recognition {
         return plan(folder, top, kept, kept, overrides);
     }
 
-    /** Plans a build. {@code published} lists the files that a static site would serve, regardless of ignore files. */
+    /** Plans a build. {@code published} lists the files that a static site would serve. */
     public static BuildPlan plan(
             String folder,
             SourceFiles top,

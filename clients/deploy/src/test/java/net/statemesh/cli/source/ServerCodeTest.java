@@ -61,9 +61,10 @@ class ServerCodeTest {
     }
 
     @Test
-    void anIgnoredFileCountsBecauseItWouldBePublished(@TempDir Path path) throws IOException {
+    void onlyFilesThatWouldBePublishedCount(@TempDir Path path) throws IOException {
         Files.writeString(path.resolve("index.html"), "");
-        Files.writeString(path.resolve(".gitignore"), "private");
+        Files.writeString(path.resolve(".gitignore"), "local.php");
+        Files.writeString(path.resolve("local.php"), "");
         Files.writeString(Files.createDirectory(path.resolve("private")).resolve("config.php"), "");
         SourceFolder folder = new SourceFolder(path, false);
         assertThat(ServerCode.in(folder.published()).names()).isEqualTo("private/config.php");

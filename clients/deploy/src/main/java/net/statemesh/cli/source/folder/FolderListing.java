@@ -14,6 +14,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.IgnoreRules;
@@ -60,9 +61,10 @@ public final class FolderListing {
                 .findFirst();
     }
 
-    /** What a static site publishes: everything that is not hidden, and {@code .well-known}. */
-    public static NavigableSet<String> visible(Path folder) throws IOException {
-        return list(folder, (path, _) -> !path.matches("(?s)(.*/)?\\.(?!well-known$)[^/]*"), false);
+    /** What a static site publishes: everything that is neither hidden nor withheld, and {@code .well-known}. */
+    public static NavigableSet<String> visible(Path folder, Predicate<String> withheld) throws IOException {
+        return list(
+                folder, (path, _) -> !path.matches("(?s)(.*/)?\\.(?!well-known$)[^/]*") && !withheld.test(path), false);
     }
 
     /** The path of {@code file} below {@code folder}, with slashes on every operating system. */

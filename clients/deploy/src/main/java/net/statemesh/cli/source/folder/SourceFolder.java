@@ -3,7 +3,6 @@ package net.statemesh.cli.source.folder;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.source.IgnoreRules;
 import net.statemesh.cli.source.SourceFiles;
 import net.statemesh.images.ImageErrors;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +33,9 @@ public final class SourceFolder {
     /** How much of a file is read for detection. The relevant part is at its start. */
     private static final int MAX_READ_BYTES = 1 << 20;
 
-    /** Excluded regardless of ignore files. A {@code SELECTION} is not filtered again. */
-    private static final IgnoreRules NEVER =
-            IgnoreRules.NONE.andGit("", ".git\n.hg\n.svn\n.env\n".getBytes(StandardCharsets.UTF_8));
-    /** Secrets and locally installed files, which are excluded unless an ignore file negates the pattern. */
-    private static final String USUALLY =
-            ".env.*\n.envrc\nnode_modules\n.venv\n/venv\n__pycache__\n/target\n/.gradle\n";
-
     private final Path folder;
-    private final boolean committed;
-    private final boolean selected;
+    private final Origin origin;
+    private @Nullable IgnoreFiles siteRules;
     private @Nullable SortedSet<String> kept;
 
     /** Where the files come from, which decides which ignore rules still apply. */
@@ -73,8 +64,7 @@ public final class SourceFolder {
         } catch (IOException e) {
             throw unreadable(path, e);
         }
-        this.committed = origin != Origin.WORKING_COPY;
-        this.selected = origin == Origin.SELECTION;
+        this.origin = origin;
     }
 
     /** Returns all files in the folder's root. */
@@ -86,18 +76,40 @@ public final class SourceFolder {
         return new SourceFiles(names, this::read);
     }
 
-    /**
-     * The files that a static site would serve: those that are not hidden, and {@code .well-known}, whatever the ignore
-     * files say.
-     */
+    /** The files that a static site would serve: those that are neither hidden nor ignored, and {@code .well-known}. */
     public SourceFiles published() {
         SortedSet<String> paths = new TreeSet<>();
-        collectPublished(folder, new HashSet<>(), paths);
+        collectPublished(folder, new HashSet<>(), paths, new TreeSet<>());
         return new SourceFiles(paths, this::read);
     }
 
+    /** The files and folders that a static site omits only because of an ignore file. */
+    public SortedSet<String> withheld() {
+        SortedSet<String> paths = new TreeSet<>();
+        collectPublished(folder, new HashSet<>(), new TreeSet<>(), paths);
+        return paths;
+    }
+
+    /** Whether an ignore file keeps this relative path, or what it links to, out of a static site. */
+    public boolean withholds(String path) {
+        if (siteRules == null) {
+            siteRules = IgnoreFiles.ofSite(folder, origin);
+        }
+        Path entry = folder.resolve(path);
+        boolean isFolder = Files.isDirectory(entry);
+        if (siteRules.cover(entry, isFolder)) {
+            return true;
+        }
+        try {
+            Path target = entry.toRealPath();
+            return !target.equals(entry) && target.startsWith(folder) && siteRules.cover(target, isFolder);
+        } catch (IOException _) {
+            return false; // Packing the site reports a broken link.
+        }
+    }
+
     /** Links that leave the folder, and folders over the limits, are refused when the site is packed. */
-    private void collectPublished(Path directory, Set<Path> seen, SortedSet<String> paths) {
+    private void collectPublished(Path directory, Set<Path> seen, SortedSet<String> paths, SortedSet<String> withheld) {
         try {
             Path real = directory.toRealPath();
             if (!real.startsWith(folder)
@@ -114,10 +126,13 @@ public final class SourceFolder {
             if (name.startsWith(".") && !name.equals(".well-known")) {
                 continue;
             }
-            if (Files.isDirectory(entry)) {
-                collectPublished(entry, seen, paths);
+            String path = FolderListing.relative(folder, entry);
+            if (withholds(path)) {
+                withheld.add(path);
+            } else if (Files.isDirectory(entry)) {
+                collectPublished(entry, seen, paths, withheld);
             } else {
-                paths.add(FolderListing.relative(folder, entry));
+                paths.add(path);
             }
         }
     }
@@ -159,7 +174,7 @@ public final class SourceFolder {
         return read(folder.resolve(path), folder);
     }
 
-    private static Optional<byte[]> read(Path file, Path inside) {
+    static Optional<byte[]> read(Path file, Path inside) {
         try {
             if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(inside)) {
                 return Optional.empty();
@@ -197,65 +212,33 @@ public final class SourceFolder {
                 cause);
     }
 
-    /**
-     * Collects the files that no ignore rule excludes. Git patterns apply from the repository's root, which may be
-     * above the folder.
-     */
+    /** Collects the files that no ignore rule excludes. */
     private final class Walk {
-        private final Path repository = committed ? folder : repositoryOf(folder);
-        private final IgnoreRules docker = read(".containerignore")
-                .or(() -> read(".dockerignore"))
-                .map(IgnoreRules::docker)
-                .orElse(IgnoreRules.NONE);
-        private final byte[] own = read(".statemeshignore").orElse(new byte[0]);
+        private final IgnoreFiles ignoreFiles = IgnoreFiles.ofBuild(folder, origin);
         private final SortedSet<String> found = new TreeSet<>();
         private long sizeBytes;
 
         SortedSet<String> all() {
-            IgnoreRules rules = IgnoreRules.NONE.andGit(prefix(folder), USUALLY.getBytes(StandardCharsets.UTF_8));
-            rules = with(rules, repository.resolve(".git/info/exclude"), repository);
-            for (Path above = repository;
-                    !above.equals(folder);
-                    above = above.resolve(above.relativize(folder).getName(0))) {
-                rules = with(rules, above.resolve(".gitignore"), above);
-            }
-            walk(folder, rules, 0);
+            walk(folder, 0);
             return found;
         }
 
-        private void walk(Path directory, IgnoreRules inherited, int depth) {
-            IgnoreRules git = with(inherited, directory.resolve(".gitignore"), directory);
-            IgnoreRules rules = git.andGit(prefix(folder), own);
+        private void walk(Path directory, int depth) {
             for (Path entry : entries(directory)) {
                 boolean isFolder = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
-                String path = FolderListing.relative(folder, entry);
-                if (!selected
-                        && (NEVER.leavesOut(path, isFolder)
-                                || rules.leavesOut(FolderListing.relative(repository, entry), isFolder)
-                                || (docker.leavesOut(path, isFolder) && !(isFolder && docker.hasExceptions())))) {
+                if (ignoreFiles.leaveOut(entry, isFolder)) {
                     continue;
                 }
+                String path = FolderListing.relative(folder, entry);
                 if (isFolder) {
                     require(depth < MAX_DEPTH, path);
-                    walk(entry, git, depth + 1);
+                    walk(entry, depth + 1);
                 } else if (Files.isSymbolicLink(entry) || Files.isRegularFile(entry)) {
                     found.add(path);
                     sizeBytes += Files.isSymbolicLink(entry) ? 0 : size(entry);
                     require(found.size() <= MAX_FILES && sizeBytes <= MAX_BYTES, path);
                 }
             }
-        }
-
-        private IgnoreRules with(IgnoreRules rules, Path file, Path directory) {
-            return committed
-                    ? rules
-                    : read(file, repository)
-                            .map(patterns -> rules.andGit(prefix(directory), patterns))
-                            .orElse(rules);
-        }
-
-        private String prefix(Path directory) {
-            return directory.equals(repository) ? "" : FolderListing.relative(repository, directory) + "/";
         }
 
         private void require(boolean withinLimits, String path) {
@@ -267,15 +250,6 @@ public final class SourceFolder {
                         List.of("counted up to '" + path + "'"),
                         List.of("name what the build does not need in .statemeshignore"));
             }
-        }
-
-        private static Path repositoryOf(Path folder) {
-            for (Path above = folder; above != null; above = above.getParent()) {
-                if (Files.exists(above.resolve(".git"))) {
-                    return above;
-                }
-            }
-            return folder;
         }
     }
 }
