@@ -10,6 +10,7 @@ public final class FieldManagers {
     /** Node agents. */
     public static final String NODE = "statemesh-node";
 
+    /** The deploy library. It creates an object under this name with a suffix, and then hands the fields over. */
     public static final String CLI = "statemesh-cli";
 
     private FieldManagers() {}

@@ -139,7 +139,16 @@ public final class ApiClient implements AutoCloseable {
 
     /** Runs a server-side apply as {@code statemesh-cli}, taking over fields that other managers own. */
     public JsonNode apply(String path, JsonNode object, boolean dryRun) {
-        String query = "?fieldManager=" + FieldManagers.CLI + "&force=true" + (dryRun ? "&dryRun=All" : "");
+        return applyWith(
+                path, object, "?fieldManager=" + FieldManagers.CLI + "&force=true" + (dryRun ? "&dryRun=All" : ""));
+    }
+
+    /** Runs a server-side apply that is a conflict if it would change a field of another manager. */
+    JsonNode applyUnforced(String path, JsonNode object, String manager) {
+        return applyWith(path, object, "?fieldManager=" + manager);
+    }
+
+    private JsonNode applyWith(String path, JsonNode object, String query) {
         return call(
                 path,
                 request(path + query)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.cli.client.FirstWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,8 +22,7 @@ final class AppliedFields {
         for (String map : List.of("labels", "annotations")) {
             before.at("/metadata/managedFields")
                     .valueStream()
-                    .filter(entry -> entry.path("manager").asText().equals(FieldManagers.CLI)
-                            && entry.path("operation").asText().equals("Apply"))
+                    .filter(FirstWrite::isApplyOfCli)
                     .flatMap(entry -> entry.at("/fieldsV1/f:metadata/f:" + map).propertyStream())
                     .map(field -> field.getKey().replaceFirst("^f:", ""))
                     .forEach(key -> keep(before, manifest, map, key));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.cli.client.FirstWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -205,14 +206,21 @@ final class Deployment {
         return replaced;
     }
 
-    private List<ApplicationResult> roll(List<Ready> all, CostEstimate cost) {
+    private List<ApplicationResult> roll(List<Ready> validated, CostEstimate cost) {
+ List<Ready> all = new ArrayList<>(validated);
         // A dry run has not written the Secrets that the deploy itself creates.
         if (!mode.dryRun()) {
             all.forEach(this::requireSecrets);
         }
         List<JsonNode> written = new ArrayList<>();
-        for (Ready ready : all) {
-            written.add(mode.dryRun() ? dryRun(ready) : write(ready, false));
+        for (int i = 0; i < all.size(); i++) {
+            try {
+                written.add(mode.dryRun() ? dryRun(all.get(i)) : write(all.get(i), false));
+            } catch (StateMeshException e) {
+                all.set(i, overtaken(all.get(i), e));
+                written.add(write(all.get(i), false));
+            }
+            Ready ready = all.get(i);
             // Print the plan only after the write, which may be rejected or retried.
             Plan plan = plan(ready, written.getLast());
             listener.progress(ready.name() + "  project " + applications.project() + "  "
@@ -229,6 +237,18 @@ final class Deployment {
             outcomes.add(outcome(all.get(i), written.get(i), cost));
         }
         return outcomes;
+    }
+
+    /**
+     * Validates a manifest again if another client has created its application first, and otherwise throws the failure.
+     * A whole spec depends on what was read, so the caller has to compute it again.
+     */
+    private Ready overtaken(Ready ready, StateMeshException failure) {
+        if (!Conflicts.isConflict(failure) || ready.whole() || ready.before().isPresent() || mode.dryRun()) {
+            throw failure;
+        }
+        JsonNode created = existing(ready.name()).orElseThrow(() -> failure);
+        return ready(ready.name(), Optional.of(created), ready.manifest(), false);
     }
 
     private void requireSecrets(Ready ready) {
@@ -261,8 +281,11 @@ final class Deployment {
     private JsonNode write(Ready ready, boolean dryRun) {
         String path = ApiPaths.application(applications.project(), ready.name());
         Authorship.sign(ready.manifest(), applications.api());
+        if (!dryRun && ready.before().isEmpty()) {
+            return FirstWrite.create(applications.api(), ApiPaths.applications(applications.project()), ready.manifest());
+        }
         JsonNode applied = applications.api().apply(path, ready.manifest(), dryRun);
-        if (dryRun || !ready.whole() || ready.before().isEmpty()) {
+        if (dryRun || !ready.whole()) {
             return applied;
         }
         ObjectNode rest = AppliedFields.difference(normalSpec(applied), normalSpec(ready.manifest()));

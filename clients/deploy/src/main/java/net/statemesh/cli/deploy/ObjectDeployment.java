@@ -136,7 +136,7 @@ final class ObjectDeployment {
         boolean neededAtOnce = manifest.kind().matches("CustomResourceDefinition|Project");
         if (!mode.dryRun()) {
             ObjectRollout rollout = new ObjectRollout(applications.api(), listener, write);
-            writes.write(write);
+            writes.write(write, mode.onlyNew());
             if (neededAtOnce || Progress.hasPods(manifest)) {
                 waits.put(key(manifest), () -> rollout.await(mode.timeout()));
             }

@@ -22,6 +22,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.Discovery;
+import net.statemesh.cli.client.FirstWrite;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.ManifestSet;
 import net.statemesh.cli.text.Nearest;
@@ -82,8 +83,13 @@ final class ObjectWrites {
         return List.copyOf(writes.values());
     }
 
-    void write(ObjectChange write) {
+    /** @param onlyNew whether it is a conflict if an object that the check did not find exists by now */
+    void write(ObjectChange write, boolean onlyNew) {
         try {
+            if (onlyNew && write.change() == Plan.Kind.CREATED) {
+                FirstWrite.create(api, write.collection(), write.manifest().object());
+                return;
+            }
             if (write.replaces()) {
                 api.delete(write.path());
             }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
@@ -39,7 +40,8 @@ record SettingsDeployment(
         AppSettings settings = detected.map(found -> withPort(found.port())).orElse(request.settings());
         AtomicBoolean exists = new AtomicBoolean();
         // The application is read after the build, and again after a conflict, so that no concurrent change is lost.
-        ApplicationResult result = Conflicts.retryWhile(() -> exists.get() && !mode.onlyNew(), () -> {
+        BooleanSupplier readAgain = () -> exists.get() ? !mode.onlyNew() : applications.byName(name).isPresent();
+        ApplicationResult result = Conflicts.retryWhile(readAgain, () -> {
             Optional<JsonNode> before = applications.byName(name);
             exists.set(before.isPresent());
             before.ifPresent(ManagedApplications::rejectChange);

@@ -59,7 +59,7 @@ final class ReleaseBlueprint {
                 .orElse(null);
         String user = Objects.requireNonNullElse(metadata.getAnnotations(), Map.<String, String>of())
                 .get(Annotations.CHANGED_BY);
-        return FieldManagers.CLI.equals(manager) && user != null ? user : manager;
+        return manager != null && manager.startsWith(FieldManagers.CLI) && user != null ? user : manager;
     }
 
     private static boolean wroteSpec(ManagedFieldsEntry entry) {
