@@ -81,6 +81,9 @@ public final class Deploy implements Callable<Integer> {
     private final FileFlags fileFlags = new FileFlags();
 
     @Mixin
+    private final LossFlags losses = new LossFlags();
+
+    @Mixin
     private final RegionFlags place = new RegionFlags();
 
     @Mixin
@@ -252,7 +255,7 @@ public final class Deploy implements Callable<Integer> {
         boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
         try (ApiClient api = zone.api()) {
             Deployer deployer = build.deployer(zone, api, project.name(session), dryRun && forPeople);
-            DeployRequest complete = request.apply(api).with(new DeployOptions(onlyNew, wait.wanted(), wait.timeout()));
+            DeployRequest complete = request.apply(api).with(new DeployOptions(onlyNew, wait.wanted(), wait.timeout(), losses.accepted()));
             if (dryRun) {
                 return deployer.plan(complete);
             }

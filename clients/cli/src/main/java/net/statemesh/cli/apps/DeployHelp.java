@@ -23,7 +23,7 @@ final class DeployHelp {
             new Topic("Compose", "--profile --remove-orphans"),
             new Topic(
                     "Environment and secrets", "--env --env-file --unset-env --secret --pull-secret --registry-login"),
-            new Topic("Networking", "--port --protocol --rule"),
+            new Topic("Networking", "--port --protocol --rule --remove-guards"),
             new Topic("Resources", "--replicas --cpu --memory"),
             new Topic("Storage", "--volume --database --bucket --scratch --unmount"),
             new Topic("Release commands and schedules", "--release-command --schedule --time-zone --unschedule"),

@@ -2,6 +2,7 @@
 package net.statemesh.cli.apps;
 
 import java.util.Objects;
+import java.util.Set;
 import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
@@ -49,7 +50,7 @@ public final class DeployTemplate extends ProjectVerb {
         Template template = new TemplateCatalog(api).find(templateName);
         String instance = Objects.requireNonNullElse(name, templateName);
         DeployRequest request = TemplateInstance.request(api, project, template, instance)
-                .with(new DeployOptions(false, wait.wanted(), wait.timeout()));
+                .with(new DeployOptions(false, wait.wanted(), wait.timeout(), Set.of()));
         Deployer deployer = new BuildFlags().deployer(session, api, project, false);
         new DeployReport(session.console(), output.format(), dryRun)
                 .print(dryRun ? deployer.plan(request) : deployer.deploy(request));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.util.Set;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -53,7 +54,7 @@ public final class Install implements Callable<Integer> {
         String reference = tagged(image, tag);
         try (ApiClient api = session.api()) {
             DeployRequest request = DeployRequest.image(name(), reference, flags.settings(api, project.name(session)))
-                    .with(new DeployOptions(true, wait.wanted(), wait.timeout()));
+                    .with(new DeployOptions(true, wait.wanted(), wait.timeout(), Set.of()));
             Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
             new DeployReport(session.console(), output.format(), false).print(deployer.deploy(request));
         }

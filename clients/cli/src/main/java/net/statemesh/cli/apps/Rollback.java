@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.util.Set;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code apps rollback} deploys an earlier release's spec as a new release, keeping the replica count. */
+/** {@code apps rollback} deploys an earlier release's code and settings as a new release. */
 @Command(mixinStandardHelpOptions = true)
 public final class Rollback implements Callable<Integer> {
     private final Session session;
@@ -45,7 +46,7 @@ public final class Rollback implements Callable<Integer> {
     public Integer call() {
         try (ApiClient api = session.api()) {
             Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
-            DeployOptions options = new DeployOptions(false, wait.wanted(), wait.timeout());
+            DeployOptions options = new DeployOptions(false, wait.wanted(), wait.timeout(), Set.of());
             new DeployReport(session.console(), output.format(), false)
                     .print(deployer.rollback(name.value(), to, options));
         }

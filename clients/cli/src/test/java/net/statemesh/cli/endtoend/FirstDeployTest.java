@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
-import net.statemesh.api.application.EnvVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import com.fasterxml.jackson.databind.JsonNode;
+
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.DeployToken;
-import net.statemesh.cli.client.FirstWrite;
 import net.statemesh.cli.deploy.AppSettings;
 import net.statemesh.cli.deploy.DeployOptions;
 import net.statemesh.cli.deploy.DeployRequest;
@@ -90,6 +86,6 @@ class FirstDeployTest extends EndToEndFixture {
                 .build();
         Deployer.inServer(api, "default", DeployListener.SILENT)
                 .deploy(DeployRequest.image(name, "ok:1", settings)
-                        .with(new DeployOptions(onlyNew, false, Duration.ofMinutes(1))));
+                        .with(new DeployOptions(onlyNew, false, Duration.ofMinutes(1), Set.of())));
     }
 }

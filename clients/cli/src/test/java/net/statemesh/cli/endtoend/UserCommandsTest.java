@@ -302,13 +302,13 @@ class UserCommandsTest extends EndToEndFixture {
     }
 
     @Test
-    void ownerIsWarnedWhenARollbackRemovesAGuard() {
+    void ownerIsToldThatARollbackKeepsAGuard() {
         ok(login(add("hal", "staff")));
         ok(user("deploy", "web", "--image", "web:1", "--port", "8080"));
         assertThat(user("deploy", "web", "--rule", "allowFrom=[192.0.2.0/24]").err())
                 .doesNotContain("guard");
 
-        assertThat(user("apps", "rollback", "web").err()).contains("removes the guard of /,");
+        assertThat(user("apps", "rollback", "web").err()).contains("the current guards, schedules and volumes stay");
     }
 
     @Test

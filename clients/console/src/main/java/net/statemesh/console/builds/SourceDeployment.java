@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
@@ -51,7 +52,8 @@ import net.statemesh.console.zone.ZoneAccess;
 /** Builds the head of a Source's branch and rolls it out, with the permissions of a developer of its project. */
 final class SourceDeployment implements DeployListener {
     private static final int MAX_PLAN_CHARS = 32 << 10;
-    private static final DeployOptions NO_WAIT = new DeployOptions(false, false, DeployOptions.DEFAULT.timeout());
+    private static final DeployOptions NO_WAIT =
+            new DeployOptions(false, false, DeployOptions.DEFAULT.timeout(), Set.of());
 
     private final ZoneAccess zone;
     private final BuildRecord record;

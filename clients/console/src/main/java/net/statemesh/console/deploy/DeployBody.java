@@ -79,7 +79,8 @@ final class DeployBody {
         }
         boolean isCompose = body.has("compose");
         RequestFields fields = new RequestFields(body, "", isCompose ? OF_COMPOSE : OF_APPLICATION);
-        DeployOptions options = new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout());
+        DeployOptions options =
+                new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout(), Set.of());
         if (!isCompose) {
             return application(body, fields, options);
         }
@@ -88,7 +89,8 @@ final class DeployBody {
     }
 
     private static Order template(RequestFields fields) {
-        DeployOptions options = new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout());
+        DeployOptions options =
+                new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout(), Set.of());
         return (api, project) -> TemplateInstance.request(
                         api,
                         project,

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.ImageSource;
 import net.statemesh.cli.build.BuildRequest;
@@ -82,7 +83,7 @@ class GitDeployTest {
         new Deployer(console.administrator(), project, new FakeBuilder(), Optional.empty(), listener)
                 .deploy(DeployBody.parse(body.put("name", "shop").put("replicas", 0))
                         .request(console.administrator(), project)
-                        .with(new DeployOptions(false, false, DeployOptions.DEFAULT.timeout())));
+                        .with(new DeployOptions(false, false, DeployOptions.DEFAULT.timeout(), Set.of())));
     }
 
     private final class FakeBuilder implements SourceBuilder {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.cli.client.FirstWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import net.statemesh.api.FieldManagers;
+import net.statemesh.api.Annotations;
+import net.statemesh.cli.client.FirstWrite;
 import net.statemesh.cli.compose.Stack;
 
 /** Keeps server-side apply from changing more, or less, than a command means to. Pure. */
@@ -29,8 +29,9 @@ final class AppliedFields {
         }
     }
 
-    /** Keeps a compose service in its stack, even if it is deployed from a manifest without the stack's labels. */
-    static void keepStack(JsonNode before, ObjectNode manifest) {
+    /** Keeps the deployed commits, and a compose service in its stack, even if a manifest does not mention them. */
+    static void keepOrigin(JsonNode before, ObjectNode manifest) {
+        keep(before, manifest, "annotations", Annotations.SOURCES);
         keep(before, manifest, "labels", Stack.LABEL);
         keep(before, manifest, "labels", Stack.WORKLOAD_LABEL);
     }

@@ -4,7 +4,9 @@ package net.statemesh.cli.deploy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.RollbackSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
@@ -76,7 +78,7 @@ public final class Deployer {
     }
 
     /**
-     * Makes a new release from an earlier one. It keeps the current replicas, stopped, autoscaling and canaryPercent.
+     * Makes a new release from an earlier one. {@link RollbackSpec} says what stays as it is.
      *
      * @param to a release number, or null for the newest release that served, other than the current one
      */
@@ -85,8 +87,12 @@ public final class Deployer {
         ManagedApplications.rejectChange(application.object());
         ReleaseView target = Releases.of(applications, application).rollbackTarget(to);
         context.listener().progress(application.name() + "  back to release " + target.number());
-        ApplicationSpec spec = target.template().operatedAs(Statuses.spec(application.object()));
-        DeployMode mode = new DeployMode(false, false, options.waits(), options.timeout());
+        ApplicationSpec current = Statuses.spec(application.object());
+        ApplicationSpec spec = RollbackSpec.of(current, target.template());
+        if (!spec.equals(target.template().operatedAs(current))) {
+            context.listener().progress("    the current guards, schedules and volumes stay");
+        }
+        DeployMode mode = new DeployMode(false, false, options.waits(), options.timeout(), Set.of());
         return DeployResult.of(List.of(new Deployment(context, mode).fromSpec(application, spec)));
     }
 

@@ -173,11 +173,13 @@ final class Deployment {
                             .toList(),
                     List.of("statemesh apps deploy --help"));
         }
-        before.ifPresent(object -> AppliedFields.keepStack(object, manifest));
+        before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
         Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
         if (mode.onlyNew() && before.isPresent() && plan(ready, dryRun(ready)).kind() == Plan.Kind.UPDATED) {
             throw taken(ApplicationView.of(before.get()));
         }
+        before.ifPresent(object -> new LossCheck(name, mode.accepted())
+                .require(Statuses.spec(object), () -> Statuses.spec(whole ? manifest : dryRun(ready))));
         return ready;
     }
 
@@ -227,9 +229,11 @@ final class Deployment {
                     + (mode.dryRun() ? "would be " : "") + plan.kind().name().toLowerCase(Locale.ROOT));
             plan.changes().forEach(line -> listener.progress("    " + line));
             cost.line(resultingSpec(ready, written.getLast())).ifPresent(line -> listener.progress("    " + line));
-            ready.before()
-                    .ifPresent(
-                            before -> warnOfLostGuards(before, ready.whole() ? ready.manifest() : written.getLast()));
+            ready.before().stream()
+                    .flatMap(before -> LossCheck.notes(
+                            Statuses.bind(before, ApplicationSpec.class), resultingSpec(ready, written.getLast()))
+                            .stream())
+                    .forEach(listener::progress);
         }
         cost.admittedBalanceLine(replaced(all, written), written).ifPresent(listener::progress);
         List<ApplicationResult> outcomes = new ArrayList<>();
@@ -258,15 +262,6 @@ final class Deployment {
         JsonNode next = ready.whole() ? ready.manifest() : dryRun(ready);
         if (plan(ready, next).kind() == Plan.Kind.UPDATED) {
             RequiredSecrets.require(applications.api(), applications.find(ready.name()), Statuses.spec(next));
-        }
-    }
-
-    private void warnOfLostGuards(JsonNode specBefore, JsonNode application) {
-        ApplicationSpec before = Statuses.spec(Json.object().set("spec", specBefore));
-        for (String path : LostGuards.between(
-                before.entrypoints(), Statuses.spec(application).entrypoints())) {
-            listener.progress("  ! This change removes the guard of " + path
-                    + ", so that it needs no password, client certificate or allowed address.");
         }
     }
 

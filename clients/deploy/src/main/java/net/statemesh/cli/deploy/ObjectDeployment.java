@@ -200,7 +200,7 @@ final class ObjectDeployment {
     }
 
     private Deployment deployment(DeployContext within, boolean dryRun) {
-        return new Deployment(within, new DeployMode(mode.onlyNew(), dryRun, false, mode.timeout()));
+        return new Deployment(within, new DeployMode(mode.onlyNew(), dryRun, false, mode.timeout(), mode.accepted()));
     }
 
     private String key(Manifest manifest) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.application.ApplicationSpec;
@@ -33,14 +33,16 @@ record SettingsDeployment(
     ApplicationResult run() {
         Applications applications = context.applications();
         String name = request.name();
-        Deployment deployment = new Deployment(context, mode);
+        // Settings remove a guard only by naming it.
+        Deployment deployment = new Deployment(context, mode.accepting(Loss.GUARD));
         deployment.checkName(name);
         Optional<BuiltImage> built = Optional.ofNullable(request.source()).map(this::build);
         Optional<BuiltImage.Detected> detected = built.map(BuiltImage::detected);
         AppSettings settings = detected.map(found -> withPort(found.port())).orElse(request.settings());
         AtomicBoolean exists = new AtomicBoolean();
         // The application is read after the build, and again after a conflict, so that no concurrent change is lost.
-        BooleanSupplier readAgain = () -> exists.get() ? !mode.onlyNew() : applications.byName(name).isPresent();
+        BooleanSupplier readAgain =
+                () -> exists.get() ? !mode.onlyNew() : applications.byName(name).isPresent();
         ApplicationResult result = Conflicts.retryWhile(readAgain, () -> {
             Optional<JsonNode> before = applications.byName(name);
             exists.set(before.isPresent());

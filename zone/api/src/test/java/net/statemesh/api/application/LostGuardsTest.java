@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.route.RulesJson;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +17,7 @@ class LostGuardsTest {
         "/!, /, /",
         "/ /admin!, /, /admin",
         "/ /admin!, / /admin=!, /admin",
-        "/!, /! /health, /health",
+        "/!, /! /health, ''",
         "/ /admin!, / /admin!, ''",
         "/ /admin!, /!, ''",
         "/! /health, /! /health, ''",
@@ -26,6 +27,25 @@ class LostGuardsTest {
     void pathIsLostOnlyIfItIsServedWithoutItsGuard(String before, String after, String lost) {
         assertThat(String.join(" ", LostGuards.between(entrypoints(before), entrypoints(after))))
                 .isEqualTo(lost);
+    }
+
+    @Test
+    void oneGuardDoesNotMakeUpForAnother() {
+        Entrypoint listed = Entrypoint.toPort(80).withRules(RulesJson.read("{allowFrom: ['192.0.2.0/24']}"));
+        Entrypoint both = listed.withRules(RulesJson.read("{allowFrom: ['192.0.2.0/24'], basicAuth: ['ann:x']}"));
+
+        assertThat(LostGuards.between(List.of(both), List.of(listed))).containsExactly("/");
+        assertThat(LostGuards.between(List.of(listed), List.of(both))).isEmpty();
+    }
+
+    @Test
+    void aDeeperPathLosesTheGuardIfItIsPublicOrLeadsToAnotherPort() {
+        Entrypoint root = entrypoints("/!").getFirst();
+        Entrypoint health = new Entrypoint(null, "/health", Entrypoint.PathType.PREFIX, 80);
+
+        for (Entrypoint open : List.of(health.withPort(81), health.withRules(RulesJson.read("{public: true}")))) {
+            assertThat(LostGuards.between(List.of(root), List.of(root, open))).containsExactly("/health");
+        }
     }
 
     private static List<Entrypoint> entrypoints(String paths) {

@@ -45,8 +45,7 @@ public final class ReleaseActions {
                 // A release that was just created has a resource version by now.
                 case ReleaseAction.Report(Release release, ReleaseStatus status) ->
                     report(written.latest(release), status);
-                case ReleaseAction.RollBack(Release from, Release to, ReleaseFailure failure) ->
-                    rollBack(application, from, to, failure);
+                case ReleaseAction.RollBack rollback -> rollBack(application, rollback);
                 case ReleaseAction.Forget(Release release) -> forget(release);
             }
         }
@@ -89,8 +88,11 @@ public final class ReleaseActions {
                 failure.withLogLines(lines));
     }
 
-    private void rollBack(Application application, Release from, Release to, ReleaseFailure failure) {
-        specs.putBack(application, to.getSpec().template());
+    private void rollBack(Application application, ReleaseAction.RollBack rollback) {
+        Release from = rollback.from();
+        Release to = rollback.to();
+        ReleaseFailure failure = rollback.failure();
+        specs.putBack(application, rollback.template());
         LOG.info(
                 "rolled back application={} from={} to={} reason={}",
                 ObjectKey.of(application),

@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.machine.Json;
 import net.statemesh.zone.exact.ServerSideApply;
 
 /** Restores an earlier spec of an application, unless the application has changed since it was read. */
@@ -28,7 +32,7 @@ final class SpecWriter {
     void putBack(Application application, ApplicationSpec template) {
         ApplicationSpec spec = template.operatedAs(application.getSpec());
         Application latest = application;
-        Optional<String> applier = applier(application);
+        Optional<ManagedFieldsEntry> applier = applier(application);
         if (applier.isPresent()) {
             Application applied = new Application();
             applied.setMetadata(new ObjectMetaBuilder()
@@ -36,9 +40,16 @@ final class SpecWriter {
                     .withName(application.getMetadata().getName())
                     .withUid(application.getMetadata().getUid())
                     .withResourceVersion(application.getMetadata().getResourceVersion())
+                    .withLabels(owned(
+                            applier.get(), "labels", application.getMetadata().getLabels()))
+                    .withAnnotations(owned(
+                            applier.get(),
+                            "annotations",
+                            application.getMetadata().getAnnotations()))
                     .build());
             applied.setSpec(spec);
-            latest = client.resource(applied).patch(ServerSideApply.as(applier.get()), applied);
+            latest = client.resource(applied)
+                    .patch(ServerSideApply.as(applier.get().getManager()), applied);
         }
         if (!latest.getSpec().equals(spec)) {
             Application changed = new Application();
@@ -48,14 +59,21 @@ final class SpecWriter {
         }
     }
 
-    private static Optional<String> applier(Application application) {
+    /** An apply removes the labels and annotations that its manager stops sending, such as the deployed commits. */
+    private static Map<String, String> owned(ManagedFieldsEntry applier, String field, Map<String, String> values) {
+        JsonNode fields = Json.tree(applier.getFieldsV1()).at("/f:metadata/f:" + field);
+        Map<String, String> owned = new TreeMap<>(Objects.requireNonNullElse(values, Map.of()));
+        owned.keySet().removeIf(key -> !fields.has("f:" + key));
+        return owned;
+    }
+
+    private static Optional<ManagedFieldsEntry> applier(Application application) {
         List<ManagedFieldsEntry> entries =
                 Objects.requireNonNullElse(application.getMetadata().getManagedFields(), List.of());
         return entries.stream()
                 .filter(entry -> APPLY.equals(entry.getOperation()))
                 .filter(entry -> entry.getFieldsV1() != null
                         && entry.getFieldsV1().getAdditionalProperties().containsKey("f:spec"))
-                .map(ManagedFieldsEntry::getManager)
                 .findFirst();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
+import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseStatus;
@@ -12,8 +13,12 @@ public sealed interface ReleaseAction {
 
     record Report(Release release, ReleaseStatus status) implements ReleaseAction {}
 
-    /** Restores the spec of {@code to}, because {@code from} failed. */
-    record RollBack(Release from, Release to, ReleaseFailure failure) implements ReleaseAction {}
+    /** Restores the code and settings of {@code to}, because {@code from} failed. */
+    record RollBack(Release from, Release to, ReleaseFailure failure) implements ReleaseAction {
+        public ApplicationSpec template() {
+            return ReleaseHistory.restored(from, to);
+        }
+    }
 
     /** Deletes an old release. */
     record Forget(Release release) implements ReleaseAction {}

@@ -10,8 +10,10 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.CurrentRelease;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReleaseStatus;
+import net.statemesh.api.application.RollbackSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +112,29 @@ final class ReleaseHistory {
                 .filter(other ->
                         !other.getSpec().revision().equals(release.getSpec().revision()))
                 .findFirst();
+    }
+
+    /**
+     * Returns the template with which the master replaces a failed release. If the failed release's pods would stay the
+     * same, its storage is the cause, and the earlier storage returns too.
+     */
+    static ApplicationSpec restored(Release failed, Release earlier) {
+        ApplicationSpec from = failed.getSpec().template();
+        ApplicationSpec to = earlier.getSpec().template();
+        ApplicationSpec restored = RollbackSpec.of(from, to);
+        return Revision.of(restored).equals(Revision.of(from))
+                ? RollbackSpec.of(
+                        from.toBuilder().volumes(List.of()).shared(List.of()).build(), to)
+                : restored;
+    }
+
+    /** Returns the failure whose rollback created this release, by keeping something that the earlier one lacked. */
+    Optional<ReleaseFailure> causeOf(Release release) {
+        return numbered(release.getSpec().number() - 1)
+                .flatMap(failed -> Optional.ofNullable(status(failed).failure())
+                        .filter(failure -> numbered(failure.rolledBackTo())
+                                .filter(earlier -> hasContent(release, restored(failed, earlier)))
+                                .isPresent()));
     }
 
     /** Returns the releases to delete. */

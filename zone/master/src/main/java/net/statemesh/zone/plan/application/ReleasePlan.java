@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans an application's releases. An accepted spec is stored as a release, unless it changes only the scale, the
  * stopped state or the canary's share. A release that fails before it has served is rolled back to the last that served
- * with another revision, unless {@code automaticRollback} is off or that would remove a guard.
+ * with another revision, unless {@code automaticRollback} is off. If that keeps a guard, a schedule or a volume
+ * that the earlier release lacked, the result is a new release.
  *
  * @param current the release for the application's status, or null before the first accepted spec
  * @param rollsBack whether the spec is about to be replaced, so that nothing else should be done
@@ -113,11 +114,11 @@ record ReleasePlan(
             return steady(actions, next, null, null);
         }
 
-        /** Only the owner may open a guarded path, so the master does not return to a release that lacks the guard. */
+        /** Only the owner may open a guarded path, so the master does not roll back if it cannot keep a guard. */
         private boolean keepsGuards(Release fallback) {
             return LostGuards.between(
                             release.getSpec().template().entrypoints(),
-                            fallback.getSpec().template().entrypoints())
+                            ReleaseHistory.restored(release, fallback).entrypoints())
                     .isEmpty();
         }
 
@@ -156,8 +157,9 @@ record ReleasePlan(
                             other, ReleaseHistory.status(other).withState(ReleaseState.SUPERSEDED))));
             history.surplus(release).forEach(old -> actions.add(new ReleaseAction.Forget(old)));
             Optional<Release> newer = history.newest().filter(newest -> number(newest) > number(release));
-            ReleaseFailure failure =
-                    newer.isPresent() ? ReleaseHistory.status(newer.get()).failure() : next.failure();
+            ReleaseFailure failure = newer.isPresent()
+                    ? ReleaseHistory.status(newer.get()).failure()
+                    : history.causeOf(release).orElse(next.failure());
             return new ReleasePlan(
                     List.copyOf(actions), new CurrentRelease(number(release), fallback, failure), false, recheckAfter);
         }
@@ -203,7 +205,9 @@ record ReleasePlan(
                     ? null
                     : seen.application().getStatus().release();
             return said != null
-                    && history.numbered(said.number())
+                    && history.numbered(history.causeOf(release)
+                                    .map(ReleaseFailure::rolledBackTo)
+                                    .orElse(said.number()))
                             .filter(ReleaseHistory::served)
                             .filter(other -> other.getSpec()
                                     .revision()

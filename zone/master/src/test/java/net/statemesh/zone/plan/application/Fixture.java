@@ -20,7 +20,6 @@ import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.Release;
-import net.statemesh.api.application.ReleaseFailure;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
@@ -123,11 +122,7 @@ final class Fixture {
                 releases.add(release);
             }
             case ReleaseAction.Report(Release release, ReleaseStatus status) -> release.setStatus(status);
-            case ReleaseAction.RollBack(Release from, Release to, ReleaseFailure failure) ->
-                spec(to.getSpec().template().toBuilder()
-                        .replicas(application.getSpec().replicas())
-                        .stopped(application.getSpec().stopped())
-                        .build());
+            case ReleaseAction.RollBack rollback -> spec(rollback.template().operatedAs(application.getSpec()));
             case ReleaseAction.Forget(Release release) -> releases.remove(release);
         }
     }

@@ -12,6 +12,7 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.CurrentRelease;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.api.application.Mounts;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
@@ -234,18 +235,44 @@ class ReleasePlanTest {
     }
 
     @Test
-    void releaseThatAddsAGuardIsNotRolledBack() {
+    void rollbackKeepsTheGuardThatTheFailedReleaseAddedAndStillReportsTheFailure() {
         serve();
-        zone.spec(zone.application.getSpec().toBuilder()
+        List<String> serving = names();
+        ApplicationSpec guarded = zone.application.getSpec().toBuilder()
                 .entrypoints(
                         List.of(Entrypoint.toPort(8080).withRules(RulesJson.read("{allowFrom: ['192.0.2.0/24']}"))))
-                .containers(List.of(ContainerSpec.of("web", "shop:2").withPorts(Fixture.WEB.ports())))
-                .build());
-        zone.step();
+                .build();
+        zone.spec(guarded);
+        deploy("shop:2");
         crash(2, 5);
 
-        assertThat(zone.step().rollsBack()).isFalse();
-        assertThat(current().failure()).isNotNull();
+        assertThat(zone.step().rollsBack()).isTrue();
+        zone.step();
+
+        assertThat(zone.application.getSpec()).isEqualTo(guarded);
+        assertThat(numbersAndStates()).containsExactly("1 SUPERSEDED", "2 ROLLED_BACK", "3 SERVING");
+        assertThat(current().failure().rolledBackTo()).isEqualTo(1L);
+        assertThat(names()).containsAll(serving);
+    }
+
+    @Test
+    void rollbackKeepsNewStorageUnlessTheEarlierCodeFailsWithItToo() {
+        serve();
+        ApplicationSpec good = zone.application.getSpec();
+        ApplicationSpec mounted = good.toBuilder()
+                .shared(List.of(new Mounts.Shared("media", "/media", false)))
+                .build();
+        zone.spec(mounted);
+        deploy("shop:2");
+
+        for (ApplicationSpec restored : List.of(mounted, good)) {
+            crash(zone.pods.size() - 1, 5);
+            assertThat(zone.step().rollsBack()).isTrue();
+            assertThat(zone.application.getSpec()).isEqualTo(restored);
+            zone.step();
+            zone.step();
+        }
+        assertThat(current().number()).isEqualTo(1L);
     }
 
     @Test
