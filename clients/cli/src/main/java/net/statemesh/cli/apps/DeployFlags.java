@@ -49,7 +49,7 @@ final class DeployFlags {
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
             description = "Environment variable. Only $(INGRESS_DOMAIN) is expanded, to the generated host name."
-                    + " Repeatable.")
+                    + " One that looks like a credential is stored in a Secret. Repeatable.")
     Map<String, String> env = new LinkedHashMap<>();
 
     @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable. Repeatable.")

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.EnvVariable;
@@ -21,10 +22,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Credentials;
 import net.statemesh.cli.application.RunView;
 import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.deploy.SpecChange;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class StartRun implements Callable<Integer> {
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
-            description = "Environment variable. Repeatable.")
+            description = "Environment variable. One that looks like a credential is stored in a Secret. Repeatable.")
     private Map<String, String> env = new LinkedHashMap<>();
 
     @Option(names = "--cpu", paramLabel = "CORES", description = "CPU request and limit, such as 500m or 2.")
@@ -100,28 +101,28 @@ public final class StartRun implements Callable<Integer> {
         }
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
-            RunView run = RunView.of(api.create(
-                    ApiPaths.runs(applications.project()),
-                    manifest(application == null ? null : applications.find(application))));
+            ApplicationView of = application == null ? null : applications.find(application);
+            Runs runs = new Runs(api, applications.project());
+            RunView run = runs.start(Credentials.among(env), secret -> manifest(of, secret));
             if (noWait) {
                 session.console().result(run.name());
                 return 0;
             }
             session.console().progress(run.name() + "  continues if you disconnect; statemesh runs cancel stops it");
-            return new Runs(api, applications.project())
-                    .follow(run, new ConsoleListener(session.console()), session.console()::result);
+            return runs.follow(run, new ConsoleListener(session.console()), session.console()::result);
         }
     }
 
-    private ObjectNode manifest(@Nullable ApplicationView of) {
+    private ObjectNode manifest(@Nullable ApplicationView of, List<EnvVariable> secret) {
+        Stream<EnvVariable> plain = env.entrySet().stream()
+                .filter(each -> secret.stream().map(EnvVariable::name).noneMatch(each.getKey()::equals))
+                .map(each -> EnvVariable.of(each.getKey(), SpecChange.asTyped(each.getValue())));
         RunSpec spec = new RunSpec(
                 of == null ? null : of.name(),
                 null,
                 of == null ? words.getFirst() : null,
                 words.stream().skip(of == null ? 1 : 0).map(SpecChange::asTyped).toList(),
-                env.entrySet().stream()
-                        .map(each -> EnvVariable.of(each.getKey(), SpecChange.asTyped(each.getValue())))
-                        .toList(),
+                Stream.concat(plain, secret.stream()).toList(),
                 cpu == null && memory == null
                         ? null
                         : ComputeResources.exactly(amount("--cpu", cpu), amount("--memory", memory)),

@@ -247,7 +247,7 @@ class SpecChangeTest {
 
     @Test
     void changeAtTheEndOfALongValueIsAChangeAndSeen() {
-        String address = "postgres://shop:secret@database.internal.example.org:5432/orders-of-the-year-";
+        String address = "postgres://shop@database.internal.example.org:5432/orders-of-the-year-";
         Plan plan = Plan.between(Optional.of(withVariable(address + "2025")), withVariable(address + "2026"));
         assertThat(plan.kind()).isEqualTo(Plan.Kind.UPDATED);
         assertThat(plan.changes())

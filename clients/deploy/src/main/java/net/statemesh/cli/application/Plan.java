@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.statemesh.api.application.EnvVariable;
 
 /**
@@ -26,6 +28,10 @@ public record Plan(Kind kind, List<String> changes) {
     /** The fields in which a node reads {@code $$} as one dollar sign. */
     private static final Pattern EXPANDED = Pattern.compile(
             "(^(initC|c)ontainers\\[[^]]*]|^releaseCommand|^schedules\\[[^]]*]\\.run)\\.(env\\[[^]]*]\\.value|(command|args)\\[\\d+])$");
+
+    private static final Pattern VARIABLE = Pattern.compile("(.*\\.env\\[([^]]*)])\\.value");
+
+    private static final String HIDDEN = "(hidden)";
 
     public enum Kind {
         CREATED,
@@ -54,7 +60,11 @@ public record Plan(Kind kind, List<String> changes) {
         List<String> lines = new ArrayList<>();
         wanted.forEach((path, value) -> {
             String was = old.get(path);
-            if (was == null) {
+            if (isSecret(path, old, wanted)) {
+                if (!value.equals(was)) {
+                    lines.add((was == null ? "+ " : "~ ") + path + " = " + HIDDEN);
+                }
+            } else if (was == null) {
                 lines.add("+ " + path + " = " + shown(asTyped(path, value), 0));
             } else if (!was.equals(value)) {
                 boolean looksEqual = asTyped(path, was).equals(asTyped(path, value));
@@ -64,7 +74,8 @@ public record Plan(Kind kind, List<String> changes) {
         });
         old.forEach((path, value) -> {
             if (!wanted.containsKey(path)) {
-                lines.add("- " + path + " = " + shown(asTyped(path, value), 0));
+                lines.add(
+                        "- " + path + " = " + (isSecret(path, old, wanted) ? HIDDEN : shown(asTyped(path, value), 0)));
             }
         });
         if (lines.size() > MAX_LINES) {
@@ -73,6 +84,16 @@ public record Plan(Kind kind, List<String> changes) {
             lines.add("… and " + more + " more");
         }
         return List.copyOf(lines);
+    }
+
+    /** A manifest or an earlier release can have a credential in clear text, and plans end up in the logs of CI jobs. */
+    private static boolean isSecret(String path, Map<String, String> old, Map<String, String> wanted) {
+        Matcher variable = VARIABLE.matcher(path);
+        boolean isVariable = variable.matches();
+        return (isVariable && Credentials.isName(variable.group(2)))
+                || Stream.of(old, wanted)
+                        .anyMatch(spec -> (isVariable && spec.containsKey(variable.group(1) + ".secret.name"))
+                                || Credentials.hasPassword(spec.getOrDefault(path, "")));
     }
 
     private static String asTyped(String path, String value) {

@@ -1,20 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Reason;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.api.run.RunStatus;
@@ -23,7 +29,9 @@ import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.cli.text.Nearest;
+import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and follows the runs of one project. */
@@ -51,6 +59,43 @@ public record Runs(ApiClient api, String project) {
             ApiObjects.addOwner(run, ApiGroup.API_VERSION, "Application", application.name(), uid);
         }
         return run;
+    }
+
+    /**
+     * Creates a run. Its credentials are stored in a Secret that is deleted with it.
+     *
+     * @param manifest makes the Run from the variables that refer to that Secret
+     */
+    public RunView start(Map<String, String> credentials, Function<List<EnvVariable>, ObjectNode> manifest) {
+        String name = "run-" + UUID.randomUUID();
+        ObjectNode run = manifest.apply(credentials.keySet().stream()
+                .map(key -> new EnvVariable(key, null, new EnvVariable.SecretKey(name, key)))
+                .toList());
+        if (credentials.isEmpty()) {
+            return RunView.of(api.create(ApiPaths.runs(project), run));
+        }
+        ObjectNode secret = TokenAccounts.object("v1", "Secret", name);
+        credentials.forEach(
+                (key, value) -> secret.withObject("/data").put(key, value.getBytes(StandardCharsets.UTF_8)));
+        api.create(ApiPaths.secrets(project), secret);
+        String path = ApiPaths.secrets(project) + "/" + name;
+        JsonNode created;
+        try {
+            created = api.create(ApiPaths.runs(project), run);
+        } catch (StateMeshException e) {
+            api.delete(path);
+            throw e;
+        }
+        JsonNode owner = created.path("metadata");
+        api.mergePatch(
+                path,
+                ApiObjects.addOwner(
+                        Json.object(),
+                        ApiGroup.API_VERSION,
+                        "Run",
+                        owner.path("name").asText(),
+                        owner.path("uid").asText()));
+        return RunView.of(created);
     }
 
     /** Returns the runs, newest first. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.cli.application.Credentials;
 
 /**
  * Decides which values belong in a Secret. Compose files pass most passwords as variables, which every user who can
@@ -17,11 +18,6 @@ import java.util.stream.Stream;
  */
 record Secrecy(Set<String> sources, Set<Path> files) {
     static final Secrecy BY_LOOKS = new Secrecy(Set.of(), Set.of());
-
-    private static final Pattern NAME = Pattern.compile(
-            "(?i)PASS|SECRET|TOKEN|CREDENTIAL|PRIVATE|SALT|[_.-]PWD?$|KEYS?($|[_.-])|(^|[_.-])(DSN|AUTH)$");
-    private static final Pattern PASSWORD =
-            Pattern.compile("://[^/\\s:@]*+:[^\\s@]++@|(?i:(password|pwd)=[^\\s$])|PRIVATE KEY-----");
 
     private static final Pattern CREDENTIAL = Pattern.compile("://[\\w.-]*+:[\\w.~%!+-]++@|PRIVATE KEY-----");
 
@@ -44,21 +40,17 @@ record Secrecy(Set<String> sources, Set<Path> files) {
     }
 
     boolean coversName(String variable) {
-        return sources.contains(variable) || (NAME.matcher(variable).find() && !variable.endsWith("_FILE"));
+        return sources.contains(variable) || Credentials.isName(variable);
     }
 
     boolean covers(Value value) {
-        return hasPassword(value.text())
+        return Credentials.hasPassword(value.text())
                 || value.variables().entrySet().stream()
                         .anyMatch(used -> !used.getValue().isEmpty() && coversName(used.getKey()));
     }
 
-    /** Stricter than {@link #hasPassword}: scripts and pages often contain {@code password=} without any secret. */
+    /** Stricter than {@link Credentials#hasPassword}: scripts and pages often contain {@code password=} without any secret. */
     static boolean hasCredential(String text) {
         return CREDENTIAL.matcher(text).find();
-    }
-
-    static boolean hasPassword(String text) {
-        return PASSWORD.matcher(text).find();
     }
 }

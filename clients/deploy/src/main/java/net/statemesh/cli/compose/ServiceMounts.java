@@ -22,6 +22,7 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Mounts;
+import net.statemesh.cli.application.Credentials;
 
 /**
  * Translates a service's volumes, bind mounts, tmpfs, secrets and configs into the mounts of an application. Call
@@ -355,7 +356,7 @@ final class ServiceMounts {
         String text = new String(content, StandardCharsets.UTF_8);
         files.remove(path);
         secrets.remove(path);
-        if (confidential || Secrecy.hasPassword(text)) {
+        if (confidential || Credentials.hasPassword(text)) {
             secrets.put(path, new Mounts.Secret(path, keeper.apply(content), mode));
         } else if (Arrays.equals(content, text.getBytes(StandardCharsets.UTF_8))
                 && text.matches("[\\t\\r\\n\\P{C}]*")) {

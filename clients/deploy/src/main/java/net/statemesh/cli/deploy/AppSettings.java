@@ -2,11 +2,13 @@
 package net.statemesh.cli.deploy;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
+import net.statemesh.cli.application.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,9 +129,18 @@ public record AppSettings(
             return this;
         }
 
+        /** Variables that look like credentials become secret ones. */
         public AppSettings build() {
+            Map<String, String> credentials = Credentials.among(env);
+            Map<String, String> plain = new LinkedHashMap<>(env);
+            plain.keySet().removeAll(credentials.keySet());
+            Map<String, String> secret = new LinkedHashMap<>(secretEnv);
+            secret.putAll(credentials);
+            List<String> unset = unsetEnv.stream()
+                    .filter(name -> !credentials.containsKey(name))
+                    .toList();
             return new AppSettings(
-                    port, protocol, replicas, cpu, memory, env, secretEnv, unsetEnv, pullSecrets, List.copyOf(edits));
+                    port, protocol, replicas, cpu, memory, plain, secret, unset, pullSecrets, List.copyOf(edits));
         }
     }
 }

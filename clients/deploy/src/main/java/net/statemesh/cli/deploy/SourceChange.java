@@ -20,6 +20,7 @@ import net.statemesh.api.source.SourceSettings;
 import net.statemesh.api.source.SourceSpec;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Builds;
+import net.statemesh.cli.application.Credentials;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.client.ApiClient;
@@ -117,7 +118,13 @@ public record SourceChange(
         }
         if (settings != null) {
             ObjectNode first = Json.tree(settings);
-            spec.set("settings", secretEnv.isEmpty() ? first : first.put("envSecret", secrets.apply(secretEnv)));
+            Map<String, String> credentials = Credentials.among(settings.env());
+            if (first.get("env") instanceof ObjectNode plain) {
+                plain.remove(credentials.keySet());
+            }
+            Map<String, String> secret = new HashMap<>(secretEnv);
+            secret.putAll(credentials);
+            spec.set("settings", secret.isEmpty() ? first : first.put("envSecret", secrets.apply(secret)));
         }
         return spec;
     }

@@ -24,6 +24,7 @@ import net.statemesh.api.application.Task;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.client.ClientErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +117,14 @@ public final class SpecChange {
         if (contents.isEmpty()) {
             return spec;
         }
-        String secret = secrets.place(contents);
+        String secret = ClientErrors.unlessForbidden(
+                        () -> Optional.of(secrets.place(contents)), Optional.<String>empty())
+                .orElseThrow(() -> new StateMeshException(
+                        ClientErrors.FORBIDDEN,
+                        "A Secret has to hold " + String.join(", ", contents.keySet())
+                                + ", and you may not write the project's Secrets.",
+                        "ask a developer of the project to set these variables once; later deploys keep them",
+                        "set a variable that is not a credential in a manifest"));
         return withVariables(
                 spec,
                 contents.keySet().stream()
