@@ -223,7 +223,8 @@ public final class Deploy implements Callable<Integer> {
 
     private DeployResult one(Session zone, Optional<BuildSource> sources) {
         return run(zone, api -> {
-            AppSettings settings = flags.settings(api, project.name(session));
+            AppSettings settings =
+                    place.restrict(flags.settings(api, project.name(session))).build();
             return sources.map(found -> DeployRequest.source(
                             name(sources),
                             found,
@@ -255,7 +256,8 @@ public final class Deploy implements Callable<Integer> {
         boolean forPeople = output.format() == Format.TABLE || output.format() == Format.WIDE;
         try (ApiClient api = zone.api()) {
             Deployer deployer = build.deployer(zone, api, project.name(session), dryRun && forPeople);
-            DeployRequest complete = request.apply(api).with(new DeployOptions(onlyNew, wait.wanted(), wait.timeout(), losses.accepted()));
+            DeployRequest complete = request.apply(api)
+                    .with(new DeployOptions(onlyNew, wait.wanted(), wait.timeout(), losses.accepted()));
             if (dryRun) {
                 return deployer.plan(complete);
             }

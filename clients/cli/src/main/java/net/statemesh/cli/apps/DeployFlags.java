@@ -89,11 +89,10 @@ final class DeployFlags {
     /** The variables of {@code --env-file}. They are stored in a Secret, because such files usually hold passwords. */
     Map<String, String> fileVariables = Map.of();
 
-    AppSettings settings(ApiClient api, String project) {
+    AppSettings.Builder settings(ApiClient api, String project) {
         return settings()
                 .edit((spec, _) -> BucketBinding.apply(api, project, buckets, spec))
-                .edit(new DatabaseBinding(api, project, databases))
-                .build();
+                .edit(new DatabaseBinding(api, project, databases));
     }
 
     /** The settings that do not depend on the zone. */

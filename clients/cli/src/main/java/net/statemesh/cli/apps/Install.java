@@ -53,7 +53,10 @@ public final class Install implements Callable<Integer> {
     public Integer call() {
         String reference = tagged(image, tag);
         try (ApiClient api = session.api()) {
-            DeployRequest request = DeployRequest.image(name(), reference, flags.settings(api, project.name(session)))
+            DeployRequest request = DeployRequest.image(
+                            name(),
+                            reference,
+                            flags.settings(api, project.name(session)).build())
                     .with(new DeployOptions(true, wait.wanted(), wait.timeout(), Set.of()));
             Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
             new DeployReport(session.console(), output.format(), false).print(deployer.deploy(request));

@@ -14,7 +14,9 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.price.Reservation;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.deploy.AppSettings;
 import net.statemesh.cli.deploy.ApplicationResult;
+import net.statemesh.cli.deploy.FailoverCheck;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
 import net.statemesh.cli.regions.RegionChoice;
@@ -45,7 +47,8 @@ final class RegionFlags {
     @Option(
             names = "--failover",
             negatable = true,
-            description = "With --region: run the replicas in each of two zones, under one regional host name.")
+            description =
+                    "With --region: run the replicas in each of two zones, under one regional host name. The application cannot use storage of a zone.")
     private @Nullable Boolean failover;
 
     /** Returns whether a region is named, and refuses flags that contradict each other. */
@@ -61,6 +64,11 @@ final class RegionFlags {
                     "use --zone alone");
         }
         return region != null;
+    }
+
+    /** Adds the check that {@code --failover} needs to complete settings. */
+    AppSettings.Builder restrict(AppSettings.Builder settings) {
+        return Boolean.TRUE.equals(failover) ? settings.edit(FailoverCheck.REQUESTED) : settings;
     }
 
     /**

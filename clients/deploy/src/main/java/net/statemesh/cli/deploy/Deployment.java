@@ -173,7 +173,8 @@ final class Deployment {
                             .toList(),
                     List.of("statemesh apps deploy --help"));
         }
-        before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
+        FailoverCheck.require(before, manifest);
+ before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
         Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
         if (mode.onlyNew() && before.isPresent() && plan(ready, dryRun(ready)).kind() == Plan.Kind.UPDATED) {
             throw taken(ApplicationView.of(before.get()));
