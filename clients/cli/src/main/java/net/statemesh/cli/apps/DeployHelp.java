@@ -25,7 +25,7 @@ final class DeployHelp {
                     "Environment and secrets", "--env --env-file --unset-env --secret --pull-secret --registry-login"),
             new Topic("Networking", "--port --protocol --rule --remove-guards"),
             new Topic("Resources", "--replicas --cpu --memory"),
-            new Topic("Storage", "--volume --database --bucket --scratch --unmount"),
+            new Topic("Storage", "--volume --database --bucket --scratch --unmount --replace-volumes"),
             new Topic("Release commands and schedules", "--release-command --schedule --time-zone --unschedule"),
             new Topic("Placement", "--zone --region --failover --priority --require --spread --near --apart --gang"),
             new Topic("Rollout", "--dry-run --new --canary --wait --no-wait --timeout"));

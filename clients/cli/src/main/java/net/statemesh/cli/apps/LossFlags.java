@@ -13,10 +13,18 @@ final class LossFlags {
             description = "Allow manifests to remove a password, client certificate or address list from a path.")
     private boolean removeGuards;
 
+    @Option(
+            names = "--replace-volumes",
+            description = "Allow an empty volume or file system to replace a mounted one, which keeps its data.")
+    private boolean replaceVolumes;
+
     Set<Loss> accepted() {
         Set<Loss> accepted = EnumSet.noneOf(Loss.class);
         if (removeGuards) {
             accepted.add(Loss.GUARD);
+        }
+        if (replaceVolumes) {
+            accepted.add(Loss.VOLUME);
         }
         return accepted;
     }

@@ -172,6 +172,27 @@ class ComposeDeployTest extends EndToEndFixture {
     }
 
     @Test
+    void anEmptyVolumeReplacesOneWithDataOnlyOnRequest() throws IOException {
+        String file = "volumes: {%1$s: }\nservices: {pad: {image: 'pad:1', volumes: ['%1$s:/srv/pages']}}";
+        compose(file.formatted("pages"), "--no-wait");
+        await().until(() -> client.persistentVolumeClaims().withName("pad-pages").get() != null);
+
+        for (Run refused : List.of(
+                compose(file.formatted("sheets"), "--dry-run"),
+                compose(file.formatted("sheets"), "--no-wait"),
+                run("deploy", "pad", "--volume", "sheets:/srv/pages:1Gi", "--no-wait", "--project", project))) {
+            assertThat(refused.err())
+                    .contains("SM-ROLLOUT-023", "'pad-pages' at /srv/pages", "'pad-sheets' at /srv/pages would start empty");
+        }
+        assertThat(application("pad").getSpec().volumes().getFirst().name()).isEqualTo("pages");
+
+        assertThat(compose(file.formatted("sheets"), "--no-wait", "--replace-volumes").err())
+                .contains("unmounts the volume 'pad-pages'");
+        assertThat(application("pad").getSpec().volumes().getFirst().name()).isEqualTo("sheets");
+        assertThat(compose(file.formatted("pages"), "--no-wait").code()).isZero();
+    }
+
+    @Test
     void theFileDeploysAgainAfterARollbackOrADeployByFlags() throws IOException {
         String file = "services: {web: {image: 'web:%s'}}";
         compose(file.formatted(1));

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.ReplicaStatus;
 import net.statemesh.api.error.StateMeshException;
@@ -37,8 +36,7 @@ final class MountProgress {
     }
 
     static MountProgress of(Applications applications, DeployListener listener) {
-        String path = "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(applications.project())
-                + "/filesystems/";
+        String path = ApiPaths.fileSystems(applications.project()) + "/";
         return new MountProgress(name -> applications.api().find(path + ApiPaths.encode(name)), listener);
     }
 

@@ -31,6 +31,7 @@ public class RolloutErrors {
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-ROLLOUT-020", ErrorKind.TIMEOUT);
     public static final ErrorCode LOSES_GUARD = new ErrorCode("SM-ROLLOUT-021", ErrorKind.USER);
     public static final ErrorCode SPLITS_DATA = new ErrorCode("SM-ROLLOUT-022", ErrorKind.USER);
+    public static final ErrorCode REPLACES_VOLUME = new ErrorCode("SM-ROLLOUT-023", ErrorKind.USER);
 
     protected RolloutErrors() {}
 

@@ -36,6 +36,10 @@ public final class ApiPaths {
         return STATEMESH + within(project) + "/runs";
     }
 
+    public static String fileSystems(String project) {
+        return STATEMESH + within(project) + "/filesystems";
+    }
+
     public static String domains(String project) {
         return STATEMESH + within(project) + "/customdomains";
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.cli.client.FirstWrite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.LostGuards;
 import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.ApplicationValidation;
@@ -39,6 +37,7 @@ import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.Conflicts;
+import net.statemesh.cli.client.FirstWrite;
 import net.statemesh.cli.manifest.Schema;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
@@ -174,13 +173,13 @@ final class Deployment {
                     List.of("statemesh apps deploy --help"));
         }
         FailoverCheck.require(before, manifest);
- before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
+        before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
         Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
         if (mode.onlyNew() && before.isPresent() && plan(ready, dryRun(ready)).kind() == Plan.Kind.UPDATED) {
             throw taken(ApplicationView.of(before.get()));
         }
-        before.ifPresent(object -> new LossCheck(name, mode.accepted())
-                .require(Statuses.spec(object), () -> Statuses.spec(whole ? manifest : dryRun(ready))));
+        before.ifPresent(object ->
+                losses(name).require(Statuses.spec(object), () -> Statuses.spec(whole ? manifest : dryRun(ready))));
         return ready;
     }
 
@@ -193,6 +192,10 @@ final class Deployment {
                                 zone(),
                                 HostOwners.UNKNOWN)
                         .isEmpty();
+    }
+
+    private LossCheck losses(String name) {
+        return new LossCheck(applications, name, mode.accepted());
     }
 
     private CostEstimate estimate() {
@@ -210,7 +213,7 @@ final class Deployment {
     }
 
     private List<ApplicationResult> roll(List<Ready> validated, CostEstimate cost) {
- List<Ready> all = new ArrayList<>(validated);
+        List<Ready> all = new ArrayList<>(validated);
         // A dry run has not written the Secrets that the deploy itself creates.
         if (!mode.dryRun()) {
             all.forEach(this::requireSecrets);
@@ -231,8 +234,10 @@ final class Deployment {
             plan.changes().forEach(line -> listener.progress("    " + line));
             cost.line(resultingSpec(ready, written.getLast())).ifPresent(line -> listener.progress("    " + line));
             ready.before().stream()
-                    .flatMap(before -> LossCheck.notes(
-                            Statuses.bind(before, ApplicationSpec.class), resultingSpec(ready, written.getLast()))
+                    .flatMap(before -> losses(ready.name())
+                            .notes(
+                                    Statuses.bind(before, ApplicationSpec.class),
+                                    resultingSpec(ready, written.getLast()))
                             .stream())
                     .forEach(listener::progress);
         }
@@ -278,7 +283,8 @@ final class Deployment {
         String path = ApiPaths.application(applications.project(), ready.name());
         Authorship.sign(ready.manifest(), applications.api());
         if (!dryRun && ready.before().isEmpty()) {
-            return FirstWrite.create(applications.api(), ApiPaths.applications(applications.project()), ready.manifest());
+            return FirstWrite.create(
+                    applications.api(), ApiPaths.applications(applications.project()), ready.manifest());
         }
         JsonNode applied = applications.api().apply(path, ready.manifest(), dryRun);
         if (dryRun || !ready.whole()) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.cli.client.ApiClient;
@@ -73,8 +72,7 @@ record InstanceObjects(Map<String, String> images, Set<String> storage, boolean 
     }
 
     private static String fileSystem(String project, String name) {
-        return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/filesystems/"
-                + ApiPaths.encode(name);
+        return ApiPaths.fileSystems(project) + "/" + ApiPaths.encode(name);
     }
 
     List<String> descriptions() {
