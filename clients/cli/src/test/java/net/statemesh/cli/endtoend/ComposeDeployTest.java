@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
+import net.statemesh.api.application.EnvVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -203,6 +204,23 @@ class ComposeDeployTest extends EndToEndFixture {
             assertThat(application("web").getMetadata().getLabels()).containsEntry(Stack.WORKLOAD_LABEL, "web");
         }
         assertThat(compose(file.formatted(3)).code()).isZero();
+    }
+
+    @Test
+    void aDeployKeepsWhatWasAttachedToAService() throws IOException {
+        String file = "services: {git: {image: 'git:1', ports: [{target: 3000, app_protocol: http}], environment: {%s: a}}}";
+        compose(file.formatted("FIRST"), "--no-wait");
+        succeed("databases", "create", "pg", "--no-wait", "--project", project);
+        succeed("deploy", "git", "--database", "pg", "--rule", "allowFrom=192.0.2.0/24", "--no-wait", "--project", project);
+
+        Run again = compose(file.formatted("SECOND"), "--no-wait");
+
+        assertThat(again.err()).contains("git  keeps what other commands have set: entrypoints[3000], env[DATABASE_URL]");
+        assertThat(application("git").getSpec().containers().getFirst().env())
+                .extracting(EnvVariable::name)
+                .containsExactly("SECOND", "DATABASE_URL");
+        assertThat(application("git").getSpec().entrypoints().getFirst().rules().allowFrom()).hasSize(1);
+        assertThat(compose(file.formatted("SECOND"), "--no-wait").err()).contains("git  project " + project + "  unchanged");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.cli.compose.Attachments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class ComposeDeployment {
         files.check(planned);
         Stack stack = planned.built(present::image);
         Set<String> removed = present.removedApplications(stack, settings.removeOrphans());
-        deployment.check(manifests(stack), DeployedStack::mustBeRecreated, removed);
+        deployment.check(withAttachments(stack), DeployedStack::mustBeRecreated, removed);
         if (mode.dryRun()) {
             stack.workloads().stream()
                     .filter(workload -> workload.build() != null)
@@ -71,7 +72,7 @@ final class ComposeDeployment {
                     deployment.imageVolumes().ofBuild(workload.name(), built.volumes(), workload.spec());
                     return built.image();
                 });
-                deployment.check(manifests(stack), DeployedStack::mustBeRecreated, removed);
+                deployment.check(withAttachments(stack), DeployedStack::mustBeRecreated, removed);
             }
             files.beforeWriting();
             secrets.values().forEach(GivenSecrets::write);
@@ -130,7 +131,7 @@ final class ComposeDeployment {
         Map<String, Manifest> started = new HashMap<>();
         for (Workload workload : stack.workloads()) {
             workload.needs().stream().map(started::get).filter(Objects::nonNull).forEach(deployment::await);
-            Manifest manifest = manifests(stack, workload).getLast();
+            Manifest manifest = withAttachments(manifests(stack, workload).getLast(), listener);
             deployment.write(manifest, workload.life() == Workload.Life.RESTARTING ? PodTrouble.TOLERATED_RESTARTS : 0);
             if (!mode.dryRun()) {
                 files.afterWriting(workload.name());
@@ -141,6 +142,21 @@ final class ComposeDeployment {
             started.put(workload.name(), manifest);
         }
         deployment.finish();
+    }
+
+    private List<Manifest> withAttachments(Stack stack) {
+        return manifests(stack).stream()
+                .map(each -> each.isApplication() ? withAttachments(each, DeployListener.SILENT) : each)
+                .toList();
+    }
+
+    /** Reads the application again, because a build or an earlier service can have taken minutes. */
+    private Manifest withAttachments(Manifest service, DeployListener told) {
+        Attachments attachments = Attachments.of(service.object(), applications.byName(service.name()));
+        if (!attachments.kept().isEmpty()) {
+            told.progress(service.name() + "  keeps what other commands have set: " + String.join(", ", attachments.kept()));
+        }
+        return new Manifest(attachments.application(), service.origin());
     }
 
     private static List<Manifest> manifests(Stack stack) {
