@@ -34,6 +34,9 @@ final class Recipe {
     List<String> manifests = List.of();
 
     String install = "";
+    /** Removes the credentials that only the installation may see. */
+    String logout = "";
+
     String build = "";
     /** Runs after the build command, even if the user overrides that. A static site skips it. */
     String finish = "";

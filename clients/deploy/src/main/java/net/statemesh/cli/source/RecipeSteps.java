@@ -81,7 +81,8 @@ final class RecipeSteps {
      */
     private void write(int port) {
         boolean pages = recipe.start.isEmpty();
-        boolean oneStage = !pages && recipe.buildImage.equals(recipe.baseImage);
+        // A layer keeps what a later step removes, so credentials need a stage that is not pushed.
+        boolean oneStage = !pages && recipe.buildImage.equals(recipe.baseImage) && recipe.logout.isEmpty();
         begin(recipe.buildImage + (oneStage ? "" : " AS build"));
         overrides.arguments().forEach(name -> lines.add("ARG " + name));
         if (!recipe.manifests.isEmpty()) {
@@ -92,7 +93,13 @@ final class RecipeSteps {
             start(port);
         }
         lines.add("COPY --chown=" + USER + " . ./");
-        run(recipe.manifests.isEmpty() ? recipe.install : "", recipe.build, pages ? collectPages() : recipe.finish);
+        // Without an install step, the build fetches the packages.
+        boolean installs = !recipe.install.isEmpty();
+        run(
+                recipe.manifests.isEmpty() ? recipe.install : "",
+                installs ? recipe.logout : recipe.build,
+                installs ? recipe.build : recipe.logout,
+                pages ? collectPages() : recipe.finish);
         if (pages) {
             lines.addAll(List.of("", "FROM scratch", "COPY --from=build " + Recipe.HOME + "/pages/ /"));
         } else if (!oneStage) {

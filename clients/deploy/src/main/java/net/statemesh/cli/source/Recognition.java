@@ -163,6 +163,7 @@ public final class Recognition {
             try {
                 Recipe recipe = language.recipe(files, marker, start);
                 StartPort.read(files, recipe);
+                recipe.logout = PackageLogins.removal(files);
                 recipe.notes.addAll(procfile.notes());
                 recipe.notes.addAll(notes);
                 found.stream()
