@@ -35,7 +35,7 @@ services:
     build: web
     user: postgres
     environment: *client
-    ports: ["8080:8080"]
+    ports: [{target: 8080, published: 8080, app_protocol: http}]
     # The base image declares this path as a volume. The web service keeps nothing there.
     tmpfs: /var/lib/postgresql/data:size=1m
     stop_grace_period: 1s

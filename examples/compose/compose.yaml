@@ -14,7 +14,7 @@ services:
   page:
     <<: *busybox
     entrypoint: busybox httpd -f -p 8080 -h /pages
-    ports: ["8080:8080"]
+    ports: [{target: 8080, published: 8080, app_protocol: http}]
     volumes: ["./pages:/pages:ro"]
     depends_on:
       first-look: {condition: service_completed_successfully}

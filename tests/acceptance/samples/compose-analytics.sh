@@ -22,7 +22,7 @@ services:
     entrypoint: [busybox, sleep, '3600']
     profiles: [tools]
 END
-echo "services: {server: {ports: ['80:8000']}}" | file compose.override.yaml
+echo "services: {server: {ports: [{target: 8000, published: 80, app_protocol: http}]}}" | file compose.override.yaml
 says 'schema 7' get "$(statemesh deploy -f .)"
 [[ $(statemesh apps list -o name) != *console* ]]
 statemesh deploy -f . --profile tools

@@ -29,7 +29,7 @@ services:
     image: '@SERVERS@'
     entrypoint: [/usr/sbin/nginx, -e, stderr, -c, /etc/proxy.conf]
     volumes: [{type: bind, source: ./proxy/nginx.conf, target: /etc/proxy.conf, read_only: true}]
-    ports: ['80:8080']
+    ports: [{target: 8080, published: 80, app_protocol: http}]
     depends_on: [backend]
 END
 says proxied get "$(statemesh deploy -f compose.yaml)"

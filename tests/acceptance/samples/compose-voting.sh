@@ -6,7 +6,7 @@ services:
   front:
     <<: *tier
     environment: [TIER=front]
-    ports: ['5000:8080']
+    ports: [{target: 8080, published: 5000, app_protocol: http}]
     depends_on: {queue: {condition: service_healthy}}
     networks: [front-tier, back-tier]
   worker:

@@ -31,7 +31,7 @@ abstract class ComposeFiles extends ZoneSubject<Zone> {
                 entrypoint: busybox httpd -f -p 8080
                 working_dir: /pages
                 environment: {PRICE: "$$5 $$(PRICE) $$$$"}
-                ports: ["80:8080"]
+                ports: [{target: 8080, published: 80, app_protocol: http}]
                 volumes: ["./pages:/pages:ro"]
                 secrets: [word]
                 networks: [back, default]

@@ -144,7 +144,7 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
     void consoleBuildsTheServiceOfAComposeFile() {
         ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
-                .put("compose", "services: {front: {build: front, ports: ['80:8080']}}");
+                .put("compose", "services: {front: {build: front, ports: [{target: 8080, app_protocol: http}]}}");
         request.putObject("files")
                 .put("front/Dockerfile", "FROM " + base + "\nCOPY index.html /www/\nCMD httpd -f -p 8080 -h /www\n")
                 .put("front/index.html", "from compose");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.endtoend;
 
-import net.statemesh.api.application.EnvVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.cli.compose.Stack;
@@ -35,7 +35,7 @@ class ComposeDeployTest extends EndToEndFixture {
             services:
               web:
                 image: web:1
-                ports: ["8080:80"]
+                ports: [{target: 80, app_protocol: http}]
                 depends_on: {migrate: {condition: service_completed_successfully}}
               migrate: {image: "${MIGRATE:-done:1}", depends_on: [db]}
               db:
@@ -176,18 +176,23 @@ class ComposeDeployTest extends EndToEndFixture {
     void anEmptyVolumeReplacesOneWithDataOnlyOnRequest() throws IOException {
         String file = "volumes: {%1$s: }\nservices: {pad: {image: 'pad:1', volumes: ['%1$s:/srv/pages']}}";
         compose(file.formatted("pages"), "--no-wait");
-        await().until(() -> client.persistentVolumeClaims().withName("pad-pages").get() != null);
+        await().until(() ->
+                client.persistentVolumeClaims().withName("pad-pages").get() != null);
 
         for (Run refused : List.of(
                 compose(file.formatted("sheets"), "--dry-run"),
                 compose(file.formatted("sheets"), "--no-wait"),
                 run("deploy", "pad", "--volume", "sheets:/srv/pages:1Gi", "--no-wait", "--project", project))) {
             assertThat(refused.err())
-                    .contains("SM-ROLLOUT-023", "'pad-pages' at /srv/pages", "'pad-sheets' at /srv/pages would start empty");
+                    .contains(
+                            "SM-ROLLOUT-023",
+                            "'pad-pages' at /srv/pages",
+                            "'pad-sheets' at /srv/pages would start empty");
         }
         assertThat(application("pad").getSpec().volumes().getFirst().name()).isEqualTo("pages");
 
-        assertThat(compose(file.formatted("sheets"), "--no-wait", "--replace-volumes").err())
+        assertThat(compose(file.formatted("sheets"), "--no-wait", "--replace-volumes")
+                        .err())
                 .contains("unmounts the volume 'pad-pages'");
         assertThat(application("pad").getSpec().volumes().getFirst().name()).isEqualTo("sheets");
         assertThat(compose(file.formatted("pages"), "--no-wait").code()).isZero();
@@ -208,19 +213,47 @@ class ComposeDeployTest extends EndToEndFixture {
 
     @Test
     void aDeployKeepsWhatWasAttachedToAService() throws IOException {
-        String file = "services: {git: {image: 'git:1', ports: [{target: 3000, app_protocol: http}], environment: {%s: a}}}";
+        String file =
+                "services: {git: {image: 'git:1', ports: [{target: 3000, app_protocol: http}], environment: {%s: a}}}";
         compose(file.formatted("FIRST"), "--no-wait");
         succeed("databases", "create", "pg", "--no-wait", "--project", project);
-        succeed("deploy", "git", "--database", "pg", "--rule", "allowFrom=192.0.2.0/24", "--no-wait", "--project", project);
+        succeed(
+                "deploy",
+                "git",
+                "--database",
+                "pg",
+                "--rule",
+                "allowFrom=192.0.2.0/24",
+                "--no-wait",
+                "--project",
+                project);
 
         Run again = compose(file.formatted("SECOND"), "--no-wait");
 
-        assertThat(again.err()).contains("git  keeps what other commands have set: entrypoints[3000], env[DATABASE_URL]");
+        assertThat(again.err())
+                .contains("git  keeps what other commands have set: entrypoints[3000], env[DATABASE_URL]");
         assertThat(application("git").getSpec().containers().getFirst().env())
                 .extracting(EnvVariable::name)
                 .containsExactly("SECOND", "DATABASE_URL");
-        assertThat(application("git").getSpec().entrypoints().getFirst().rules().allowFrom()).hasSize(1);
-        assertThat(compose(file.formatted("SECOND"), "--no-wait").err()).contains("git  project " + project + "  unchanged");
+        assertThat(application("git").getSpec().entrypoints().getFirst().rules().allowFrom())
+                .hasSize(1);
+        assertThat(compose(file.formatted("SECOND"), "--no-wait").err())
+                .contains("git  project " + project + "  unchanged");
+    }
+
+    @Test
+    void aPortIsPublicOnlyIfTheFileSaysSoOrItIsPublicAlready() throws IOException {
+        String file = "services: {tool: {image: adminer, %s}}";
+        String published = file.formatted("ports: ['8080:8080']");
+        assertThat(compose(published, "--no-wait").err()).contains("it gets no public address", "app_protocol: http");
+        assertThat(application("tool").getSpec().entrypoints()).isEmpty();
+
+        compose(file.formatted("ports: [{target: 8080, app_protocol: http}]"), "--no-wait");
+        assertThat(compose(published, "--no-wait").err()).contains("keeps its public https address");
+        assertThat(application("tool").getSpec().entrypoints()).hasSize(1);
+
+        compose(file.formatted("expose: [8080]"), "--no-wait");
+        assertThat(application("tool").getSpec().entrypoints()).isEmpty();
     }
 
     @Test
@@ -233,7 +266,7 @@ class ComposeDeployTest extends EndToEndFixture {
 
     @Test
     void thePlanSaysWhatTheDeployDoesToAutoscaling() throws IOException {
-        String file = "services: {web: {image: 'web:1', ports: [8080]}}";
+        String file = "services: {web: {image: 'web:1', ports: [{target: 8080, app_protocol: http}]}}";
         compose(file);
         assertThat(run("apps", "scale", "web", "--max", "4", "--requests", "20", "--project", project)
                         .code())

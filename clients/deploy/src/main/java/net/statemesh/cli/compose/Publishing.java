@@ -3,8 +3,7 @@ package net.statemesh.cli.compose;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
@@ -12,20 +11,12 @@ import net.statemesh.api.application.PortSpec;
 /**
  * Collects a service's ports and chooses the one that gets a public address. Under Compose a published port is usually
  * reachable from one machine, but here it would be open to the internet. Therefore it chooses only a port that is
- * declared as HTTP or is a usual web port, and a note reports every decision that the file did not request.
+ * declared as HTTP or is public already, and a note reports every decision that the file did not request.
  *
  * <p>It rejects protocols other than TCP and UDP, and {@link Translation} checks the targets' range. Published ports
  * and addresses are only hints: nothing binds to them.
  */
-record Publishing(Value service, Findings findings) {
-    private static final Set<Integer> WEB_PORTS =
-            Set.of(80, 2368, 3000, 3001, 4000, 4200, 5000, 5173, 8000, 8080, 8081);
-
-    /** Matches images of data stores, which may expose their data over HTTP on one of the web ports. */
-    private static final Pattern STORES = Pattern.compile(
-            "db$|sql|postgres$|mongo$|redis$|valkey|cockroach|dynamo|clickhouse|elasticsearch|opensearch$|solr|weaviate|chroma"
-                    + "|qdrant|milvus|typesense|meilisearch|dgraph|aerospike|yugabyte|trino|etcd|registry$");
-
+record Publishing(Value service, IntPredicate isPublic, Findings findings) {
     private static final String ASK = "for a public one, write the port as {target: PORT, app_protocol: http}";
 
     List<PortSpec> ports() {
@@ -53,13 +44,13 @@ record Publishing(Value service, Findings findings) {
                     port,
                     "it gets no public address: " + obstacle(port).orElse("a service can have only one")
                             + "; services reach it by name",
-                    chosen.isEmpty() && isTcp(port) && !isStore() ? ASK : "");
+                    chosen.isEmpty() && isTcp(port) ? ASK : "");
         }
         chosen.filter(port -> !isDeclaredHttp(port))
                 .ifPresent(port -> findings.note(
                         port,
-                        "port " + target(port) + " gets a public https address",
-                        "to keep it inside the zone, write it under 'expose'"));
+                        "port " + target(port) + " keeps its public https address",
+                        "to make it private, write it under 'expose'"));
         return chosen.map(port -> Entrypoint.toPort(target(port))).stream().toList();
     }
 
@@ -71,22 +62,9 @@ record Publishing(Value service, Findings findings) {
         if (port.get("host_ip").isGiven() && !port.get("host_ip").text().matches("0\\.0\\.0\\.0|::|")) {
             return Optional.of("it is published to " + port.get("host_ip").shown() + " alone");
         }
-        if (isDeclaredHttp(port)) {
-            return Optional.empty();
-        }
-        if (isStore()) {
-            return Optional.of("it looks like a database port");
-        }
-        boolean web =
-                WEB_PORTS.contains(target(port)) || port.get("published").text().equals("80");
-        return web && !port.get("app_protocol").isGiven()
+        return isDeclaredHttp(port) || (!port.get("app_protocol").isGiven() && isPublic.test(target(port)))
                 ? Optional.empty()
-                : Optional.of("it is not known to serve plain HTTP");
-    }
-
-    private boolean isStore() {
-        String image = service.get("image").text().replaceFirst("(:[^/]*)?(@.*)?$", "");
-        return STORES.matcher(image.substring(image.indexOf('/') + 1)).find();
+                : Optional.of("the file does not declare it public");
     }
 
     private Optional<PortSpec> port(Value port) {

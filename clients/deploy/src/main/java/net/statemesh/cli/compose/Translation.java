@@ -47,9 +47,16 @@ public final class Translation {
     private final SecretKeeper keeper;
     private final boolean embedded;
     private final SharedVolumes shared;
+    private final PublicPorts publicPorts;
 
-    private Translation(ComposeProject project, Selection selection, boolean embedded, SecretKeeper keeper) {
+    private Translation(
+            ComposeProject project,
+            Selection selection,
+            boolean embedded,
+            PublicPorts publicPorts,
+            SecretKeeper keeper) {
         this.embedded = embedded;
+        this.publicPorts = publicPorts;
         this.shared = new SharedVolumes(project, selection.inOrder());
         this.project = project;
         this.findings = project.findings();
@@ -72,7 +79,7 @@ public final class Translation {
             @Nullable String only,
             ZoneSettings zone,
             SecretKeeper keeper) {
-        return of(project, profiles, only, zone, true, keeper);
+        return of(project, profiles, only, zone, true, PublicPorts.NONE, keeper);
     }
 
     /**
@@ -85,11 +92,13 @@ public final class Translation {
             @Nullable String only,
             ZoneSettings zone,
             boolean embedded,
+            PublicPorts publicPorts,
             SecretKeeper keeper) {
         // A blocking finding from reading skips the translation, which would report spurious errors.
         List<Workload> workloads = project.findings().stopped()
                 ? List.of()
-                : new Translation(project, new Selection(project, profiles, only), embedded, keeper).workloads(zone);
+                : new Translation(project, new Selection(project, profiles, only), embedded, publicPorts, keeper)
+                        .workloads(zone);
         String name = Hostnames.shortened(Names.label(project.name()), Hostnames.MAX_LABEL_LENGTH);
         if (name.isEmpty()) {
             project.findings()
@@ -171,7 +180,7 @@ public final class Translation {
 
     private ApplicationSpec spec(String name, Value service, String image, ServiceMounts mounts, boolean once) {
         String label = Names.label(name);
-        Publishing publishing = new Publishing(service, findings);
+        Publishing publishing = new Publishing(service, port -> publicPorts.contain(label, port), findings);
         ApplicationSpecBuilder spec = ApplicationSpec.of(new ServiceContainer(project, service, secrecy, embedded)
                 .spec(label, image, keeper)
                 .withPorts(publishing.ports()));

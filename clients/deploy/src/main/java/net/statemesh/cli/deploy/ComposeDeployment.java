@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.cli.compose.Attachments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
+import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
+import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuiltImage;
+import net.statemesh.cli.compose.Attachments;
 import net.statemesh.cli.compose.Build;
 import net.statemesh.cli.compose.Finding;
 import net.statemesh.cli.compose.Stack;
@@ -89,8 +92,16 @@ final class ComposeDeployment {
                 settings.only(),
                 ZoneLookup.settings(applications.api()),
                 ZoneLookup.isEmbedded(applications.api()),
+                this::isPublic,
                 (service, data) -> secrets.computeIfAbsent(service, name -> new GivenSecrets(applications, name))
                         .place(data));
+    }
+
+    private boolean isPublic(String application, int port) {
+        return Hostnames.isDnsLabel(application)
+                && applications.byName(application).stream()
+                        .flatMap(deployed -> Statuses.spec(deployed).entrypoints().stream())
+                        .anyMatch(entrypoint -> entrypoint.withRules(null).equals(Entrypoint.toPort(port)));
     }
 
     private void refuseOrNote(List<Finding> findings, DeployFiles files) {
@@ -154,7 +165,8 @@ final class ComposeDeployment {
     private Manifest withAttachments(Manifest service, DeployListener told) {
         Attachments attachments = Attachments.of(service.object(), applications.byName(service.name()));
         if (!attachments.kept().isEmpty()) {
-            told.progress(service.name() + "  keeps what other commands have set: " + String.join(", ", attachments.kept()));
+            told.progress(
+                    service.name() + "  keeps what other commands have set: " + String.join(", ", attachments.kept()));
         }
         return new Manifest(attachments.application(), service.origin());
     }

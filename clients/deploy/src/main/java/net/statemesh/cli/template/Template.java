@@ -18,6 +18,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.compose.ComposeProject;
 import net.statemesh.cli.compose.Finding;
+import net.statemesh.cli.compose.PublicPorts;
 import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.compose.Translation;
 import net.statemesh.cli.deploy.DeployFiles;
@@ -127,7 +128,13 @@ public record Template(
         String marker = "0123456789abcdef0123456789abcdef";
         Map<String, String> values = secrets.stream().collect(Collectors.toMap(secret -> secret, _ -> marker));
         Stack stack = Translation.of(
-                files(name, values, zone).compose(), List.of(), null, zone, embedded, (service, _) -> service);
+                files(name, values, zone).compose(),
+                List.of(),
+                null,
+                zone,
+                embedded,
+                PublicPorts.NONE,
+                (service, _) -> service);
         List<String> faults = Stream.concat(
                         stack.findings().stream().filter(Finding::stops).map(Finding::toString),
                         stack.workloads().stream()

@@ -144,6 +144,7 @@ class OrdinaryFilesTest {
                 null,
                 new ZoneSettings("z", "example.net", 443, 80, ""),
                 false,
+                PublicPorts.NONE,
                 (service, data) -> service);
         assertThat(stack.findings())
                 .filteredOn(Finding::stops)

@@ -161,20 +161,16 @@ class TranslationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            web:1                    | "8080:80"                                | 80
-            web:1                    | "443:443", "80:1234"                     | 1234
-            web:1                    | 3000, {target: 9, app_protocol: http}    | 9
-            adminer                  | 8080                                     | 8080
-            web:1                    | "127.0.0.1:80:80"                        |
-            web:1                    | "80:80/udp"                              |
-            web:1                    | {target: 80, app_protocol: grpc}         |
-            postgres:17              | "5432:5432"                              |
-            own/store:1              | "6379:6379"                              |
-            amazon/dynamodb-local    | "8000:8000"                              |
-            surrealdb/surrealdb:v2   | "80:8000"                                |
-            host:5000/elasticsearch  | "80:9200"                                |
+            web:1    | 3000, {target: 9, app_protocol: http}                | 9
+            web:1    | "8080:80"                                            |
+            web:1    | "443:443", "80:1234"                                 |
+            adminer  | "8080:8080"                                          |
+            web:1    | {target: 80, host_ip: 127.0.0.1, app_protocol: http} |
+            web:1    | "80:80/udp"                                          |
+            web:1    | {target: 80, app_protocol: grpc}                     |
+            postgres | "5432:5432"                                          |
             """)
-    void onlyWhatServesTheWebGetsAPublicAddress(String image, String ports, Integer reached) {
+    void onlyAPortThatIsDeclaredAsHttpGetsAPublicAddress(String image, String ports, Integer reached) {
         ProjectFolder folder = ProjectFolder.of("services: {web: {image: '" + image + "', ports: [" + ports + "]}}");
         assertThat(ProjectFolder.workload(folder.stack(), "web").spec().entrypoints())
                 .extracting(Entrypoint::port)

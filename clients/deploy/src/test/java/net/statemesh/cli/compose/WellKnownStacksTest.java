@@ -26,7 +26,7 @@ class WellKnownStacksTest {
                   blog:
                     image: wordpress:6
                     restart: always
-                    ports: ["8080:80"]
+                    ports: [{target: 80, app_protocol: http}]
                     environment: {WORDPRESS_DB_HOST: db, WORDPRESS_DB_PASSWORD: hush}
                     volumes: [pages:/var/www/html]
                   db:
@@ -48,7 +48,7 @@ class WellKnownStacksTest {
     void votingBehindTwoNetworks() {
         Stack stack = ProjectFolder.of("""
                 services:
-                  ballot: {image: ballot:1, ports: ["5000:80"], networks: [front, back]}
+                  ballot: {image: ballot:1, ports: [{target: 80, app_protocol: http}], networks: [front, back]}
                   banner: {image: banner:1, networks: [front]}
                   counter: {image: counter:1, networks: [back], deploy: {replicas: 2}}
                   queue: {image: redis:7, networks: [back]}
@@ -71,7 +71,7 @@ class WellKnownStacksTest {
                 services:
                   web:
                     <<: *site
-                    ports: [8000]
+                    ports: [{target: 8000, app_protocol: http}]
                     depends_on: {migrate: {condition: service_completed_successfully}}
                   migrate:
                     <<: *site
@@ -106,7 +106,7 @@ class WellKnownStacksTest {
         ProjectFolder folder =
                 ProjectFolder.of("""
                 services:
-                  proxy: {image: nginx:1.27, ports: ["80:80", "443:443"], depends_on: [api], volumes: ["./site.conf:/etc/nginx/conf.d/default.conf:ro"]}
+                  proxy: {image: nginx:1.27, ports: [{target: 80, app_protocol: http}, "443:443"], depends_on: [api], volumes: ["./site.conf:/etc/nginx/conf.d/default.conf:ro"]}
                   api: {image: api:1, expose: [3000]}
                 """).file("site.conf", "server { location / { proxy_pass http://api:3000$uri; } }");
         assertThat(spec(folder.stack(), "proxy").files().getFirst().content()).contains("http://api:3000$uri");
@@ -130,7 +130,7 @@ class WellKnownStacksTest {
                     command: ["--config.file=/etc/prometheus/main.yml"]
                     ports: ["9090:9090"]
                     volumes: ["./prometheus:/etc/prometheus", "series:/prometheus"]
-                  grafana: {image: grafana/grafana, ports: ["3000:3000"], environment: [GF_SECURITY_ADMIN_PASSWORD=hush]}
+                  grafana: {image: grafana/grafana, ports: [{target: 3000, app_protocol: http}], environment: [GF_SECURITY_ADMIN_PASSWORD=hush]}
                 volumes: {series: }
                 """)
                 .file("prometheus/main.yml", "scrape_configs: []")
@@ -195,7 +195,7 @@ class WellKnownStacksTest {
     void giteaWithSshAndAVolumeThatIsThere() {
         Stack stack = ProjectFolder.of("""
                 services:
-                  git: {image: gitea/gitea, ports: ["222:22", "3000:3000"], volumes: ["code:/data", "/etc/timezone:/etc/timezone:ro"]}
+                  git: {image: gitea/gitea, ports: ["222:22", {target: 3000, app_protocol: http}], volumes: ["code:/data", "/etc/timezone:/etc/timezone:ro"]}
                 volumes: {code: {external: true, name: restored}}
                 """).stack();
         assertThat(published(stack)).containsExactly("git:3000");
@@ -235,7 +235,7 @@ class WellKnownStacksTest {
     void nodeWithItsSourcesMountedIsDeployedWithAnOverride() {
         ProjectFolder folder = ProjectFolder.of("""
                 services:
-                  api: {build: ., ports: [3000], volumes: [".:/app", /app/node_modules]}
+                  api: {build: ., ports: [{target: 3000, app_protocol: http}], volumes: [".:/app", /app/node_modules]}
                   mongo: {image: mongo:8, ports: ["27017:27017"]}
                 """).file("Dockerfile", "");
         assertThat(folder.stops()).singleElement().asString().contains("cannot be mounted live");
