@@ -41,6 +41,8 @@ final class RootWatch {
                 .map(pool -> pool.funds(duties.wallet()).chargedMicros())
                 .orElse(0L);
         Optional<PostedRoot> newest = payments.last();
+        // The zone decides how long the leaves take, and roots become final meanwhile.
+        Optional<PostedRoot> lastFinal = payments.lastFinal();
         payments.pool().ifPresent(pool -> checkTerms(pool, alerts));
         Optional<Leaves> leaves = newest.flatMap(root -> leavesOf(root, alerts));
         if (newest.isPresent() && leaves.isEmpty()) {
@@ -58,7 +60,7 @@ final class RootWatch {
         }
         PostedRoot root = newest.get();
         if (!root.root().equals(verified)) {
-            verdict = verify(root, leaves.orElseThrow());
+            verdict = verify(root, leaves.orElseThrow(), lastFinal);
             verified = root.root();
         }
         verdict.ifPresent(alerts);
@@ -90,11 +92,10 @@ final class RootWatch {
     }
 
     /** A final root has no known predecessor, so only its sums are checked unless it was verified while it was pending. */
-    private Optional<Alert> verify(PostedRoot root, Leaves leaves) {
+    private Optional<Alert> verify(PostedRoot root, Leaves leaves, Optional<PostedRoot> previous) {
         Optional<String> sums = RootFaults.inSums(leaves);
-        Optional<PostedRoot> previous = payments.lastFinal();
         if (sums.isPresent()
-                || previous.filter(last -> last.root().equals(root.root())).isPresent()) {
+                || previous.filter(last -> last.index() >= root.index()).isPresent()) {
             return sums.map(fault -> falseRoot(root, fault));
         }
         Optional<Leaves> before = previous.map(last -> archive.of(last.root()));

@@ -41,6 +41,7 @@ class SettlementWatchTest implements WatchedZone {
     private final Transactor settler = Transactor.shared(payments.chain(), SETTLER);
     private final List<String> actions = new ArrayList<>();
     private boolean responds = true;
+    private Runnable duringNextFetch = () -> {};
     private UsageAudit.Result usage = new UsageAudit.Result(100, 0, Optional.empty());
 
     @TempDir
@@ -55,6 +56,23 @@ class SettlementWatchTest implements WatchedZone {
             assertThat(check(watch)).isEmpty();
         }
         assertThat(actions).isEmpty();
+    }
+
+    @Test
+    void anHonestRootIsNotComparedWithASuccessorThatBecomesFinalMeanwhile() {
+        zone.settle(100);
+        duringNextFetch = () -> zone.settle(100);
+
+        assertThat(check(ofCustomer())).isEmpty();
+    }
+
+    @Test
+    void aFalseRootIsReportedAlthoughTheZoneDelaysItsLeavesUntilItIsFinal() {
+        zone.settle(100);
+        post(new Leaf(CUSTOMER.address(), Kind.SPENT, 100), new Leaf(OWNER.address(), Kind.EARNED, 100));
+        duringNextFetch = () -> zone.node.advance(HOUR);
+
+        assertThat(check(ofCustomer())).containsExactly(Reason.FALSE_ROOT);
     }
 
     @Test
@@ -203,6 +221,9 @@ class SettlementWatchTest implements WatchedZone {
 
     @Override
     public Leaves leaves(Pot pot, Word root) {
+        Runnable meanwhile = duringNextFetch;
+        duringNextFetch = () -> {};
+        meanwhile.run();
         Optional<String> json = zone.ledger.leaves(root.toString());
         requireResponse(json.isPresent());
         return Leaves.parse(json.orElseThrow());
