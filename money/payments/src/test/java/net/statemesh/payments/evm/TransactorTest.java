@@ -37,7 +37,7 @@ class TransactorTest {
     @Test
     void serviceDoesNotDuplicateItsOwnPendingTransaction() {
         assertThatThrownBy(() -> Transactor.exclusive(overtakenOnce(TAKEN), KEY).send(PAYMENT))
-                .hasMessageContaining(TAKEN);
+                .hasMessageContaining("nonce too low");
         assertThat(transactions()).isEqualTo(1);
     }
 
