@@ -19,21 +19,22 @@ import { WalletChoice } from "./WalletChoice";
 export const walletPath = (address: string) => pathOf("market", "wallets", address);
 
 /** What a customer trusts the zone with. It stands before every deposit. */
-export const Terms = ({ summary }: { summary: WalletSummary }) => (
-  <small>
-    {summary.potVersion === 1 ? (
-      <strong>This zone's pot is of the first version, from which a dishonest zone can take all deposits.</strong>
-    ) : (
-      "The zone can take no more than your hourly limit, and cannot refuse a withdrawal."
-    )}{" "}
-    {summary.arbiter ? `${summary.arbiter} decides disputes.` : "It decides disputes itself."} Your deposit goes to the zone's escrow
-    account on the chain, which is called its pot.{" "}
-    <button type="button" class="link" onClick={() => download("pot.json", JSON.stringify(summary.pot))}>
-      Download pot.json
-    </button>{" "}
-    and keep it: the file identifies that account, so that you can recover your balance if the zone disappears.
-  </small>
-);
+export function Terms({ summary }: { summary: WalletSummary }) {
+  if (summary.potVersion === 1) {
+    return <strong>You cannot add to your balance until the zone's owner migrates to a contract that protects deposits.</strong>;
+  }
+  return (
+    <small>
+      The zone can take no more than your hourly limit, and cannot refuse a withdrawal.{" "}
+      {summary.arbiter ? `${summary.arbiter} decides disputes.` : "It decides disputes itself."} Your deposit goes to the zone's escrow
+      account on the chain, which is called its pot.{" "}
+      <button type="button" class="link" onClick={() => download("pot.json", JSON.stringify(summary.pot))}>
+        Download pot.json
+      </button>{" "}
+      and keep it: the file identifies that account, so that you can recover your balance if the zone disappears.
+    </small>
+  );
+}
 
 const limitText = ({ hourlyLimitMicros }: WalletSummary) =>
   hourlyLimitMicros === null
@@ -62,8 +63,8 @@ function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
     if (linkTo && (await request<Account>("GET", accountPath(linkTo))).wallet !== address) await linkWallet(signer, linkTo);
     const [micros, current] = [parseDollars(amount) ?? 0n, await request<WalletSummary>("GET", walletPath(signer.address))];
     await fund(signer, "deposit", current, micros);
-    const limit = current.potVersion === 1 ? "" : ` The zone can charge at most ${dollars(limitAfter(current, micros))} per hour.`;
-    return `Deposited $${amount}. It appears in the balance in a few seconds.${limit}`;
+    const limit = `The zone can charge at most ${dollars(limitAfter(current, micros))} per hour.`;
+    return `Deposited $${amount}. It appears in the balance in a few seconds. ${limit}`;
   }
 
   return (

@@ -23,6 +23,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.contract.SignedCalls;
 import net.statemesh.payments.contract.Token;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
@@ -97,7 +98,7 @@ class MoneyCommandsTest {
 
     @Test
     void everyoneIsPaidAfterTheZoneVanishes() throws IOException {
-        run("wallet deposit 10 --pot ~/pot --key ~/key");
+        Transactor.shared(chain, USER).send(new SignedCalls(payments, USER).deposit(10_000_000));
         run("wallet withdraw 1 --pot ~/pot --key ~/key");
         ledger.charge(USER.address(), OPERATOR, 2_500_000);
         node.advance(60);

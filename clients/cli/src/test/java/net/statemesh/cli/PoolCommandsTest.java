@@ -19,10 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.client.KeyFile;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.contract.Terms;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
 import net.statemesh.payments.evm.Transactor;
@@ -137,11 +140,13 @@ class PoolCommandsTest {
     }
 
     @Test
-    void aFirstVersionPotWarnsAndItsOwnerMigratesIt() {
+    void aFirstVersionPotGetsNoDepositAndItsOwnerMigratesIt() {
         Pot first = DevPayments.install(zone.owner, "old", SETTLER.address());
         Json.write(home.resolve("first"), first);
 
-        assertThat(run(0, "wallet deposit 1 --pot ~/first --key ~/owner").err()).contains("can take all deposits");
+        assertThat(run(1, "wallet deposit 1 --pot ~/first --key ~/owner").err())
+                .contains("SM-PAY-008", "can take all deposits", "settlement migrate");
+        assertThat(payments.token().balance(first.payments())).isZero();
         assertThat(run(1, "wallet limit 1 --pot ~/first --key ~/owner").err()).contains("settlement migrate");
         assertThat(run(1, "settlement migrate old --pot ~/first --key ~/customer")
                         .err())
@@ -158,6 +163,32 @@ class PoolCommandsTest {
                         .state()
                         .settler())
                 .isEqualTo(SETTLER.address());
+    }
+
+    @Test
+    void aContractWithUnknownCodeGetsNeitherADepositNorABond() {
+        // Another salt gives a working contract whose address proves nothing.
+        Address copy =
+                zone.owner.deploy(PaymentsContract.creation(payments.pot().token()), Word.ONE);
+        PaymentsContract unknown = new PaymentsContract(
+                payments.chain(),
+                PaymentsContract.open(
+                        zone.owner,
+                        copy,
+                        "copy",
+                        SETTLER.address(),
+                        LIMIT,
+                        new Terms(OPERATOR.address(), 600, 86_400, 5)));
+        Transactor.shared(payments.chain(), SETTLER)
+                .send(unknown.call("post", Word.ONE, zone.node.timeSeconds(), 0, 0));
+        Json.write(home.resolve("unknown"), unknown.pot());
+        Chain.Block before = payments.chain().block();
+
+        for (String command : List.of("wallet deposit 1", "settlement dispute " + Word.ONE + " --reason wrong")) {
+            assertThat(run(1, command + " --pot ~/unknown --key ~/owner").err())
+                    .contains("SM-PAY-008", copy.toString(), "is not known");
+        }
+        assertThat(payments.chain().block()).isEqualTo(before);
     }
 
     @Test

@@ -14,9 +14,16 @@ import net.statemesh.bridge.relay.Delivery.Stage;
 import net.statemesh.bridge.route.Bridge;
 import net.statemesh.bridge.route.Deployment;
 import net.statemesh.bridge.route.Direction;
+import net.statemesh.bridge.route.Route;
+import net.statemesh.bridge.route.Sending;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
+import net.statemesh.payments.contract.DevPayments;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.PoolContract;
+import net.statemesh.payments.contract.Pot;
+import net.statemesh.payments.contract.Terms;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Transactor;
 import org.junit.jupiter.api.Test;
@@ -56,6 +63,48 @@ class TransfersTest {
         world.relay(WITHDRAWAL);
         assertThat(World.micros(bridge.vault().token().balance(GUARDIAN.address())))
                 .isEqualTo(40);
+    }
+
+    @Test
+    void aRouteOfTheFirstVersionPaysOnlyWallets() {
+        Route first = deployment().withNewStablecoin("OLD");
+        Transactor owner = Transactor.shared(bridge.home(), USER);
+        Pot pot = PaymentsContract.open(
+                owner, first.payments(), "old", USER.address(), 1, new Terms(GUARDIAN.address(), 600, 86_400, 1));
+
+        assertThatThrownBy(() -> sending(first).deposit(USER.address(), 5, pot.zone()))
+                .hasMessageContaining("can take all deposits");
+        sending(first).deposit(USER.address(), 7, Word.ZERO);
+
+        assertThat(World.micros(bridge.vault().token().balance(first.foreign().gateway())))
+                .isEqualTo(7);
+    }
+
+    @Test
+    void aRouteWhoseMinterPaysIntoUnknownCodeGetsNothing() {
+        Transactor owner = Transactor.shared(bridge.home(), USER);
+        Address coin = DevPayments.deployToken(owner);
+        Route unknown = deployment().forPayments(owner.deploy(PaymentsContract.creation(coin), Word.ONE));
+        Route disguised = new Route(
+                unknown.version(), unknown.home(), unknown.foreign(), PoolContract.addressFor(coin), unknown.policy());
+
+        assertThatThrownBy(() -> sending(unknown).deposit(USER.address(), 5, Word.ZERO))
+                .hasMessageContaining("is not known");
+        assertThatThrownBy(() -> sending(disguised).deposit(USER.address(), 5, Word.ZERO))
+                .hasMessageContaining("is not known");
+    }
+
+    private Deployment deployment() {
+        return new Deployment(
+                Transactor.shared(bridge.home(), USER),
+                Transactor.shared(bridge.foreign(), USER),
+                ROUTE.foreign().token(),
+                ROUTE.policy(),
+                _ -> {});
+    }
+
+    private Sending sending(Route route) {
+        return new Sending(new Bridge(route, bridge.home(), bridge.foreign()), USER);
     }
 
     @Test

@@ -57,8 +57,8 @@ final class World {
     static Route deploy(Chain home, Chain foreign, Policy policy) {
         Transactor abroad = Transactor.shared(foreign, USER);
         Address token = abroad.deploy(TOKEN.creation("(uint8,address)", 18, USER.address()), Word.ZERO);
-        Route route =
-                new Deployment(Transactor.shared(home, USER), abroad, token, policy, _ -> {}).withNewStablecoin("USDT");
+        Route route = new Deployment(Transactor.shared(home, USER), abroad, token, policy, _ -> {})
+                .withCurrentPayments("USDT");
         new Token(foreign, token).allow(abroad, route.foreign().gateway(), BigInteger.TWO.pow(200));
         new Token(home, route.home().token())
                 .allow(Transactor.shared(home, USER), route.home().gateway(), BigInteger.TWO.pow(200));

@@ -28,6 +28,9 @@ public final class PaymentErrors {
     /** An account has too few tokens, or cannot pay for gas. */
     public static final ErrorCode INSUFFICIENT = new ErrorCode("SM-PAY-007", ErrorKind.USER);
 
+    /** The contract's address does not prove code that protects the money. */
+    public static final ErrorCode UNSAFE_CONTRACT = new ErrorCode("SM-PAY-008", ErrorKind.USER);
+
     private PaymentErrors() {}
 
     public static StateMeshException error(ErrorCode code, String sentence, String... next) {

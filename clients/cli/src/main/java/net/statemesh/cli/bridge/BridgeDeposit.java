@@ -83,28 +83,26 @@ final class BridgeDeposit extends TransferCommand {
                         "Nothing was sent, because the zone bills in another stablecoin than this route carries.",
                         "use the route of the token " + pot.token());
             }
-            if (!pot.payments().equals(route.payments()) && isOwn && waits()) {
-                zone.beforeDeposit(session);
-                session.console()
-                        .progress(
-                                "This route pays your wallet, and this command then deposits the tokens. If you stop it, run: statemesh wallet deposit "
-                                        + Amounts.decimal(micros));
-                goesThroughWallet = true;
-                return Word.ZERO;
+            zone.beforeDeposit(session);
+            if (pot.payments().equals(route.payments())) {
+                setsLimit = isOwn;
+                if (!isOwn) {
+                    session.console().progress(NEEDS_LIMIT);
+                }
+                return pot.zone();
             }
-            ZonePot credited = zone.withFormer().stream()
-                    .filter(each -> each.payments().pot().payments().equals(route.payments()))
-                    .findFirst()
-                    .orElseThrow(() -> PaymentErrors.error(
-                            BridgeErrors.REJECTED,
-                            "Nothing was sent, because this route reaches the zone's pot only through your own wallet.",
-                            "leave out --to and --wait-minutes 0, or leave out --billing"));
-            credited.beforeDeposit(session);
-            setsLimit = isOwn && credited.payments().pool().isPresent();
-            if (!isOwn && credited.payments().pool().isPresent()) {
-                session.console().progress(NEEDS_LIMIT);
+            if (!isOwn || !waits()) {
+                throw PaymentErrors.error(
+                        BridgeErrors.REJECTED,
+                        "Nothing was sent, because this route reaches the zone's pot only through your own wallet.",
+                        "leave out --to and --wait-minutes 0, or leave out --billing");
             }
-            return credited.payments().pot().zone();
+            session.console()
+                    .progress(
+                            "This route pays your wallet, and this command then deposits the tokens. If you stop it, run: statemesh wallet deposit "
+                                    + Amounts.decimal(micros));
+            goesThroughWallet = true;
+            return Word.ZERO;
         }
     }
 }

@@ -6,7 +6,6 @@ import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.AccountKey;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.evm.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -41,12 +40,6 @@ final class Deposit extends PotCommand {
         try (ZonePot pot = open()) {
             SigningKey wallet = key.read(session);
             pot.requireTokens(wallet.address(), micros);
-            if (limit.isPresent() && pot.payments().pool().isEmpty()) {
-                throw PaymentErrors.error(
-                        PaymentErrors.INVALID,
-                        "--hourly-limit is not accepted, because the zone's pot is of the first version.",
-                        "ask the zone's owner to run: statemesh settlement migrate");
-            }
             pot.beforeDeposit(session);
             Depositor depositor = new Depositor(session, pot, wallet);
             String hash = depositor.deposit(micros, limit);

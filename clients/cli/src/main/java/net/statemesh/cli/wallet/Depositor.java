@@ -18,6 +18,7 @@ public record Depositor(Session session, ZonePot pot, SigningKey wallet) {
      * @param limitMicros the hourly limit that the user has chosen. Without one, the wallet keeps its limit or gets the default.
      */
     public String deposit(long micros, OptionalLong limitMicros) {
+        pot.payments().pot().requireSafeForDeposits();
         SignedCalls calls = new SignedCalls(pot.payments(), wallet);
         long first =
                 Math.min(limitMicros.orElseGet(() -> defaultLimit(micros)), HourlyLimits.highestWithDeposit(micros));

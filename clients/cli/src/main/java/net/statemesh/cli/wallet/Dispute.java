@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.wallet;
 
-import java.math.BigInteger;
+import com.fasterxml.jackson.databind.JsonNode;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.chain.AccountKey;
@@ -51,13 +51,10 @@ final class Dispute extends PotCommand {
             Terms terms = payments.state().terms();
             SigningKey challenger = key.read(session);
             pot.requireTokens(challenger.address(), terms.bondMicros());
-            payments.token()
-                    .allow(
-                            Transactor.shared(payments.chain(), challenger),
-                            payments.pot().payments(),
-                            BigInteger.valueOf(terms.bondMicros()));
+            JsonNode receipt = payments.dispute(Transactor.shared(payments.chain(), challenger), disputed, reason);
             return report(
-                    Json.object().put("transaction", pot.send(payments.call("dispute", disputed, reason), challenger)),
+                    Json.object()
+                            .put("transaction", receipt.path("transactionHash").asText()),
                     "The root is frozen. You get the bond of " + Amounts.format(terms.bondMicros()) + " back if "
                             + terms.arbiter() + " upholds the dispute.");
         }

@@ -124,7 +124,9 @@ final class OpenPot extends ResultCommand {
         }
         Pot pot = PaymentsContract.open(account, contract, zone, poster, capMicros, terms);
         if (pot.version() == 1) {
-            session.console().progress(ZonePot.FIRST_VERSION_WARNING + " See 'statemesh settlement migrate'.");
+            session.console()
+                    .progress(
+                            "Warning: This pot is not of the second version, so customers cannot deposit. See 'statemesh settlement migrate'.");
         }
         return report(Json.tree(pot), pot.toJson());
     }

@@ -39,9 +39,6 @@ public record ZonePot(
         boolean paysGas,
         String routes)
         implements AutoCloseable {
-    static final String FIRST_VERSION_WARNING =
-            "Warning: This pot is of the first version, from which a dishonest zone can take all deposits.";
-
     private static final String ROUTES = "/payments";
 
     public ZonePot(
@@ -139,20 +136,17 @@ public record ZonePot(
                 .asText();
     }
 
-    /** Shows the pot's terms and saves its description, which an exit needs after the zone is gone. */
+    /** Refuses an unsafe pot. Otherwise, it shows the terms and saves the description, which an exit needs after the zone is gone. */
     public void beforeDeposit(Session session) {
+        payments.pot().requireSafeForDeposits();
         PaymentsContract.State state = payments.state();
         Address arbiter = state.terms().arbiter();
         String disputes = List.of(state.owner(), state.settler()).contains(arbiter)
                 ? "It decides disputes itself."
                 : arbiter + " decides disputes.";
         session.console()
-                .progress(
-                        payments.pool().isPresent()
-                                ? "The zone can take no more than your hourly limit, and cannot refuse a withdrawal. "
-                                        + disputes
-                                : "The zone can charge its customers " + Amounts.format(state.hourlyCapMicros())
-                                        + " per hour in total. " + disputes + "\n" + FIRST_VERSION_WARNING);
+                .progress("The zone can take no more than your hourly limit, and cannot refuse a withdrawal. "
+                        + disputes);
         Pot pot = payments.pot();
         Path file =
                 session.environment().home().resolve(".local/state/statemesh/pots/" + Abi.hash(pot.toJson()) + ".json");

@@ -52,6 +52,7 @@ import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.Parts;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.SignedCalls;
 import net.statemesh.payments.contract.Token;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Json;
@@ -110,8 +111,7 @@ class WithoutChainAccessTest {
 
     @Test
     void operatorWhoHasLeftClaimsWithoutCredentials() throws IOException {
-        Json.write(home.resolve("pot"), payments.pot());
-        run("wallet deposit 10 --pot ~/pot --key ~/key --rpc " + serve(node));
+        Transactor.shared(chain, USER).send(new SignedCalls(payments, USER).deposit(10_000_000));
         ledger.charge(USER.address(), OPERATOR.address(), 2_500_000);
         node.advance(60);
         ledger.closePeriod(node.timeSeconds());

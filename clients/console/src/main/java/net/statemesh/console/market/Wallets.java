@@ -79,10 +79,12 @@ final class Wallets {
         }
         WalletCalls calls = callsOf(payments, payment);
         UnsignedCall call = switch (payment.kind()) {
-            case "deposit" ->
-                calls.deposit(
+            case "deposit" -> {
+                payments.pot().requireSafeForDeposits();
+                yield calls.deposit(
                         atMost(payment, payments.token().balance(wallet).longValueExact(), "the wallet holds"),
                         payment.firstLimitMicros());
+            }
             case "limit" -> calls.setLimit(Amounts.parse("amount", payment.amount()));
             case "autoClaim" -> calls.setAutoClaim(Amounts.parse("amount", payment.amount()));
             default ->
@@ -106,6 +108,7 @@ final class Wallets {
     }
 
     private JsonNode move(PaymentsContract payments, Payment payment) {
+        payments.pot().requireSafeForDeposits();
         PaymentsContract former =
                 zone.former().orElseThrow(() -> Fields.invalid("kind", "move", "the zone has no former pot"));
         MovePlan plan = movePlan(former, ledger(payment.wallet()));

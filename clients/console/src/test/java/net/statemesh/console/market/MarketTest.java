@@ -5,17 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.evm.type.Address;
+import net.statemesh.evm.type.Word;
+import net.statemesh.payments.contract.DevPayments;
+import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Json;
+import net.statemesh.payments.settle.TestPool;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A zone without a chain. The browser test covers payments against real contracts. */
+/** A zone that at first has no chain. The browser test covers payments against real contracts. */
 class MarketTest implements Market.Sources {
     private static final String WALLET = "0x" + "ab".repeat(20);
     private static final Map<String, String> OBJECTS = Map.of("/api/v1/nodes", """
@@ -30,6 +38,8 @@ class MarketTest implements Market.Sources {
 
     private final List<String> reads = new ArrayList<>();
     private final Market market = new Market(this);
+    private Optional<String> chainUrl = Optional.empty();
+    private Optional<JsonNode> pot = Optional.empty();
 
     @Test
     void visitorsShareOneReadingThatHasOnlySums() {
@@ -70,6 +80,32 @@ class MarketTest implements Market.Sources {
         assertThatThrownBy(() -> pay("0x" + "00".repeat(65), "-1")).hasMessageStartingWith("The deadline is '-1'");
     }
 
+    @Test
+    void onlyAProvenPotGetsADepositToSign() throws IOException {
+        TestPool zone = new TestPool();
+        Pot first = DevPayments.install(zone.owner, "old", TestPool.SETTLER.address());
+        Address copy = zone.owner.deploy(PaymentsContract.creation(first.token()), Word.ONE);
+        JsonNode deposit = Json.object()
+                .put("kind", "deposit")
+                .put("wallet", TestPool.OWNER.address().toString())
+                .put("amount", "1");
+        HttpServer node = zone.node.serve();
+        try {
+            chainUrl = Optional.of("http://127.0.0.1:" + node.getAddress().getPort());
+            pot = Optional.of(Json.tree(first));
+            assertThatThrownBy(() -> market.handle("POST", "/payments", deposit))
+                    .hasMessageContaining("can take all deposits");
+            pot = Optional.of(Json.tree(new Pot(first.chainId(), copy, first.token(), first.zone())));
+            assertThatThrownBy(() -> market.handle("POST", "/payments", deposit))
+                    .hasMessageContaining("is not known");
+            pot = Optional.of(Json.tree(zone.payments.pot()));
+            assertThat(market.handle("POST", "/payments", deposit).has("message"))
+                    .isTrue();
+        } finally {
+            node.stop(0);
+        }
+    }
+
     private JsonNode get(String path) {
         return market.handle("GET", path, Json.object());
     }
@@ -88,12 +124,12 @@ class MarketTest implements Market.Sources {
 
     @Override
     public Optional<String> chainUrl() {
-        return Optional.empty();
+        return chainUrl;
     }
 
     @Override
     public Optional<JsonNode> billing(String method, String path, @Nullable JsonNode body) {
-        return Optional.empty();
+        return pot.filter(_ -> path.equals("/payments/pot"));
     }
 
     @Override

@@ -12,8 +12,8 @@ import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.PaymentsContract;
+import net.statemesh.payments.contract.Pot;
 import net.statemesh.payments.evm.Call;
-import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.TypedData;
 import net.statemesh.payments.evm.UnsignedCall;
 
@@ -27,16 +27,26 @@ public record TransferCalls(Bridge bridge, Address sender) {
         Gateway vault = bridge.vault();
         BigInteger units = units(micros);
         check(Direction.DEPOSIT, recipient, micros, units);
-        if (!zone.isZero()
-                && !new Contract(bridge.home(), bridge.route().payments(), PaymentsContract.ARTIFACT)
-                        .view("accepts", zone, micros)
-                        .asBoolean()) {
-            throw rejected("the zone's pot is closed or does not exist");
-        }
+        checkPayments(zone, micros);
         List<Call> calls =
                 new ArrayList<>(vault.token().approvals(sender, vault.end().gateway(), units));
         calls.add(vault.contract().call("deposit", bridge.route().home().chainId(), recipient, micros, zone));
         return calls;
+    }
+
+    /** The minter offers every deposit to its payments contract, even one that is meant for a wallet. */
+    private void checkPayments(Word zone, long micros) {
+        Route.End home = bridge.route().home();
+        Pot pot = new Pot(
+                home.chainId(), bridge.minter().contract().view("payments").asAddress(), home.token(), zone);
+        if (zone.isZero()) {
+            pot.requireKnownCode();
+            return;
+        }
+        pot.requireSafeForDeposits();
+        if (!new PaymentsContract(bridge.home(), pot).view("accepts", micros).asBoolean()) {
+            throw rejected("the zone's pot is closed or does not exist");
+        }
     }
 
     /** A call that burns tokens. Any account can send it once it is signed, and it works once for each salt. */

@@ -31,7 +31,7 @@ public final class DevPayments {
         Address token = deployToken(account);
         Pot first = new Pot(
                 account.chain().id(),
-                Transactor.addressOf(PaymentsContract.creation(token), Word.ZERO),
+                PaymentsContract.firstVersionAddress(token),
                 token,
                 Abi.digest("(address,string)", account.address(), zoneName));
         boolean keepsFirst = new PaymentsContract(account.chain(), first).exists();

@@ -2,6 +2,7 @@
 package net.statemesh.payments.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +56,12 @@ public record PaymentsContract(Chain chain, Pot pot) {
 
     /** Returns the token's first-version contract if an earlier release has deployed it, and otherwise deploys the second version. */
     public static Address deployFor(Transactor account, Address token) {
-        Address first = Transactor.addressOf(creation(token), Word.ZERO);
+        Address first = firstVersionAddress(token);
         return account.chain().hasCode(first) ? first : PoolContract.deploy(account, token);
+    }
+
+    static Address firstVersionAddress(Address token) {
+        return Transactor.addressOf(creation(token), Word.ZERO);
     }
 
     /** Returns the pot that an owner has opened under a name, or would open. */
@@ -107,6 +112,16 @@ public record PaymentsContract(Chain chain, Pot pot) {
 
     public Token token() {
         return new Token(chain, pot.token());
+    }
+
+    /** Disputes a pending root with the challenger's bond, and returns the receipt. */
+    public JsonNode dispute(Transactor challenger, Word root, String reason) {
+        pot.requireKnownCode();
+        token().allow(
+                        challenger,
+                        pot.payments(),
+                        BigInteger.valueOf(state().terms().bondMicros()));
+        return challenger.send(call("dispute", root, reason));
     }
 
     /** A call to a function whose first parameter, the zone, is filled in. */

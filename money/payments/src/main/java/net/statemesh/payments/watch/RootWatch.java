@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.payments.watch;
 
-import java.math.BigInteger;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -136,9 +135,7 @@ final class RootWatch {
         String reason = text.substring(0, Math.min(text.length(), MAX_REASON_CHARACTERS));
         try {
             if (!pending.get().disputed()) {
-                BigInteger bond = BigInteger.valueOf(payments.state().terms().bondMicros());
-                payments.token().allow(account, payments.pot().payments(), bond);
-                account.send(payments.call("dispute", root.root(), reason));
+                payments.dispute(account, root.root(), reason);
                 actions.accept("Disputed the root " + root.root() + ".");
             } else if (payments.pool().isPresent()) {
                 account.send(payments.call("object", root.root(), reason));

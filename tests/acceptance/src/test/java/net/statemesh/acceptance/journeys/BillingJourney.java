@@ -90,8 +90,7 @@ final class BillingJourney extends Journey implements Journey.WithFinish {
 
     /** Only a zone that an earlier release has created has a first-version pot. */
     private void migrate() {
-        assertThat(wallet.statemesh("wallet", "deposit", "1").err()).contains("can take all deposits");
-        eventually(() -> assertThat(balance().path("availableMicros").asLong()).isGreaterThan(DEPOSIT_MICROS));
+        assertThat(wallet.statemesh("wallet", "deposit", "1").err()).contains("SM-PAY-008");
         setup.fund("settlement", "migrate", "--rpc=" + setup.rpc());
         eventually(() -> assertThat(balance().path("formerMicros").asLong()).isPositive());
 
@@ -99,7 +98,7 @@ final class BillingJourney extends Journey implements Journey.WithFinish {
                 .path("amountMicros")
                 .asLong();
 
-        assertThat(moved).isGreaterThan(DEPOSIT_MICROS);
+        assertThat(moved).isBetween(DEPOSIT_MICROS / 2, DEPOSIT_MICROS);
         eventually(
                 () -> assertThat(balance().path("chainBalanceMicros").asLong()).isEqualTo(moved));
         assertThat(json(owner(), "bill").at("/account/state").asText()).isIn("Funded", "FundsLow");

@@ -4,6 +4,7 @@ package net.statemesh.chain.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +103,12 @@ class MoneyRoundTripTest {
         List<Word> destinations = List.of(pot.zone(), Word.ZERO, pot.zone());
         for (int i = 0; i < destinations.size(); i++) {
             long id = i;
-            new Sending(bridge, CUSTOMER).deposit(CUSTOMER.address(), 2 * DOLLAR, destinations.get(i));
+            // The pot is of the first version, which only the clients of earlier releases credit.
+            Transactor customer = Transactor.shared(bridge.foreign(), CUSTOMER);
+            bridge.vault().token().allow(customer, bridge.route().foreign().gateway(), BigInteger.valueOf(2 * DOLLAR));
+            customer.send(bridge.vault()
+                    .contract()
+                    .call("deposit", pot.chainId(), CUSTOMER.address(), 2 * DOLLAR, destinations.get(i)));
             assertThat(bridge.vault().finalized().sentCount()).isEqualTo(id);
             bridge.foreign().request("anvil_mine", 64);
             long start = System.nanoTime();
