@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.client.ChainClient;
 import net.statemesh.client.KeyFile;
 import net.statemesh.evm.crypto.SigningKey;
+import net.statemesh.evm.type.Address;
 import net.statemesh.launcher.control.Port;
 import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.person.StepReporter;
@@ -29,7 +31,6 @@ import net.statemesh.validator.ValidatorErrors;
 import net.statemesh.validator.genesis.NetworkAccess;
 import net.statemesh.validator.genesis.NetworkFile;
 import net.statemesh.validator.gossip.NodeKey;
-import net.statemesh.validator.node.SigningLogFile;
 
 /**
  * Makes this machine a node of a network. An empty value keeps the machine's setting.
@@ -38,7 +39,7 @@ import net.statemesh.validator.node.SigningLogFile;
  */
 public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> address, Optional<String> rpcListen) {
     private static final Path NETWORK = Path.of("/etc/statemesh/network.json");
-    private static final Path KEY = FOLDER.resolve("validator.key");
+    private static final SignerFolder SIGNER = SignerFolder.OF_MACHINE;
     private static final String RPC = "127.0.0.1:8545";
     private static final int STATUS_PORT = 5051;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
@@ -69,10 +70,10 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
         }
         if (!present.equals(Optional.of(config))
                 || !NetworkFile.read(NETWORK).equals(network.description())
-                || (signer.isPresent() && Files.notExists(KEY))) {
+                || (signer.isPresent() && key(present).filter(Files::notExists).isPresent())) {
             // The node stops first, so that an interruption cannot leave it running beside files that it has not read.
             ValidatorService.stop();
-            install(network, config);
+            install(network, present, config);
         }
         String id = NodeKey.in(FOLDER).id();
         ValidatorService.start();
@@ -105,7 +106,7 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
         return new ValidatorConfig(
                 FOLDER,
                 NETWORK,
-                signer.isPresent() ? KEY : base.validatorKey(),
+                key(present).map(SIGNER::placeOf).orElse(null),
                 base.gossipListen(),
                 address.orElse(base.advertisedHost()),
                 NetworkAccess.merged(base.peers(), access.peers()),
@@ -116,7 +117,20 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
                 base.epochsKept(),
                 base.snapshotEpochs(),
                 base.blocksKept(),
-                base.nextValidatorKey());
+                nextKey(present).map(SIGNER::placeOf).orElse(null));
+    }
+
+    /** Returns where the node's key may be before this command moves it. */
+    private Optional<Path> key(Optional<ValidatorConfig> present) {
+        return present.map(ValidatorConfig::validatorKey).or(() -> signer.map(_ -> SIGNER.formerKey()));
+    }
+
+    private static Optional<Path> nextKey(Optional<ValidatorConfig> present) {
+        return present.map(ValidatorConfig::nextValidatorKey);
+    }
+
+    private List<Path> keys(Optional<ValidatorConfig> present) {
+        return Stream.concat(key(present).stream(), nextKey(present).stream()).toList();
     }
 
     private void check(SharedNetwork network, Optional<ValidatorConfig> present, ValidatorConfig config) {
@@ -127,19 +141,19 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
                             "--address is '" + host + "', but it must be an IP address or a lower-case DNS name.",
                             "leave out the scheme and the port");
                 });
+        Optional<Address> installed = key(present).flatMap(SIGNER::addressOf);
         if (signer.isPresent()
-                && Files.exists(KEY)
-                && !KeyFile.address(KEY).equals(signer.get().key().address())) {
+                && installed.isPresent()
+                && !installed.get().equals(signer.get().key().address())) {
             throw SharedNetwork.refused(
-                    "This machine already signs as " + KeyFile.address(KEY)
-                            + ", which is not the account of --signer-key.",
+                    "This machine already signs as " + installed.get() + ", which is not the account of --signer-key.",
                     "leave out --signer-key; docs/chain/staking.md describes how to change a signer");
         }
+        keys(present).forEach(SIGNER::requireMovable);
         if (present.isPresent()) {
-            Path key = present.get().validatorKey();
-            if (!present.get().folder().equals(FOLDER) || (key != null && !key.equals(config.validatorKey()))) {
+            if (!present.get().folder().equals(FOLDER)) {
                 throw SharedNetwork.refused(
-                        ValidatorService.CONFIG + " keeps its store or its key outside " + FOLDER + ".",
+                        ValidatorService.CONFIG + " keeps its store outside " + FOLDER + ".",
                         "edit that file yourself");
             }
             network.requireSameAs(present.get().network());
@@ -164,7 +178,8 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
                 .isPresent();
     }
 
-    private void install(SharedNetwork network, ValidatorConfig config) throws IOException {
+    private void install(SharedNetwork network, Optional<ValidatorConfig> present, ValidatorConfig config)
+            throws IOException {
         // The unit's user must be able to enter these, whatever the caller's umask is.
         Command.run(List.of(
                 "install",
@@ -173,12 +188,11 @@ public record ChainJoin(Path file, Optional<Signer> signer, Optional<String> add
                 String.valueOf(FOLDER.getParent()),
                 String.valueOf(NETWORK.getParent())));
         AtomicFile.makeFolder(FOLDER);
-        if (signer.isPresent() && Files.notExists(KEY)) {
-            Path record = SigningLogFile.beside(signer.get().file(), network.genesis());
-            if (Files.exists(record)) {
-                PrivateFile.write(SigningLogFile.beside(KEY, network.genesis()), Files.readAllBytes(record));
-            }
-            KeyFile.create(KEY, signer.get().key(), Optional.empty());
+        for (Path key : keys(present)) {
+            SIGNER.adopt(key, network.genesis());
+        }
+        if (signer.isPresent()) {
+            SIGNER.install(signer.get(), Objects.requireNonNull(config.validatorKey()), network.genesis());
         }
         network.writeTo(NETWORK);
         PrivateFile.publish(ValidatorService.CONFIG, config.toJson() + "\n");

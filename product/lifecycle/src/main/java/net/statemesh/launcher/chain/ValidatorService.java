@@ -2,6 +2,7 @@
 package net.statemesh.launcher.chain;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import net.statemesh.launcher.host.Host;
@@ -35,13 +36,17 @@ final class ValidatorService {
 
     static void start() throws IOException {
         if (Host.hasSystemd()) {
-            Command.run(List.of(
-                    "chown",
-                    "--recursive",
-                    "--no-dereference",
-                    "--from=root",
-                    UNIT.name() + ":",
-                    ValidatorProgram.FOLDER + "/"));
+            for (Path folder : List.of(ValidatorProgram.FOLDER, SignerFolder.OF_MACHINE.folder())) {
+                if (Files.exists(folder)) {
+                    Command.run(List.of(
+                            "chown",
+                            "--recursive",
+                            "--no-dereference",
+                            "--from=root",
+                            UNIT.name() + ":",
+                            folder + "/"));
+                }
+            }
             Command.run(UNIT.startCommand());
         } else {
             Host.services()
