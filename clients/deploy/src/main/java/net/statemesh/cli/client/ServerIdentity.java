@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerIdentity {
     private ServerIdentity() {}
 
-    /**
-     * Wraps a context so that it accepts a certificate for {@code name} ({@code tls-server-name}). If the URL has a DNS
-     * name, the JDK's client still sends that name as SNI and also accepts a certificate for it.
-     */
+    /** Wraps a context so that its engines ask for, and accept, only a certificate for {@code name} ({@code tls-server-name}). */
     static SSLContext named(String name, SSLContext context) {
         return new SSLContext(new Named(name, context), context.getProvider(), context.getProtocol()) {};
     }
@@ -36,7 +33,7 @@ final class ServerIdentity {
 
         @Override
         protected SSLEngine engineCreateSSLEngine(String host, int port) {
-            return context.createSSLEngine(name, port);
+            return new FixedNameEngine(context.createSSLEngine(name, port));
         }
 
         @Override
