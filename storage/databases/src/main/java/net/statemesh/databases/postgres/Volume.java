@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import net.statemesh.databases.engine.Capacity;
 import net.statemesh.databases.postgres.plan.Space;
 import net.statemesh.machine.AtomicFile;
 import net.statemesh.machine.FileTree;
@@ -85,7 +86,8 @@ final class Volume {
     }
 
     static Space spaceOf(Path folder) {
-        return new Space(folder.toFile().getTotalSpace(), folder.toFile().getUsableSpace());
+        Capacity capacity = Capacity.of(folder);
+        return new Space(capacity.totalBytes(), capacity.freeBytes());
     }
 
     Space space() throws IOException {

@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.databases.declaration.Declaration.Login;
 import net.statemesh.databases.declaration.Status;
+import net.statemesh.databases.engine.Capacity;
 import net.statemesh.databases.engine.Engine;
+import net.statemesh.databases.engine.Messages;
 import net.statemesh.databases.engine.Pod;
 import net.statemesh.machine.SystemProgram;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +26,12 @@ public final class RedisEngine implements Engine {
     private static final Pattern VERSION = Pattern.compile(" v=([0-9.]+)");
     private static final int POLL_MILLIS = 50;
     private static final int STOP_SECONDS = 20;
+    private static final String DISK_FULL =
+            "The volume is almost full. A write that does not fit fails and restarts the server. Increase the database's size.";
 
     private final Pod pod;
     private final Path program;
+    private final Function<Path, Capacity> measure;
     private final String agentPassword = UUID.randomUUID().toString();
     private List<Login> logins = List.of();
     private volatile @Nullable Process server;
@@ -33,12 +39,13 @@ public final class RedisEngine implements Engine {
     private volatile boolean isLoaded;
 
     public RedisEngine(Pod pod) {
-        this(pod, Path.of("/usr/bin/redis-server"));
+        this(pod, Path.of("/usr/bin/redis-server"), Capacity::of);
     }
 
-    RedisEngine(Pod pod, Path program) {
+    RedisEngine(Pod pod, Path program, Function<Path, Capacity> measure) {
         this.pod = pod;
         this.program = program;
+        this.measure = measure;
     }
 
     @Override
@@ -135,7 +142,12 @@ public final class RedisEngine implements Engine {
     public Status.Server status() {
         Process process = server;
         boolean isReady = process != null && process.isAlive() && isLoaded;
-        return Status.Server.of(isReady ? Status.Phase.READY : Status.Phase.STARTING, version);
+        Capacity volume = measure.apply(pod.data());
+        List<Status.Warning> warnings = volume.freeBytes() < volume.marginBytes()
+                ? List.of(Messages.warning(Status.Problem.DISK_FULL, DISK_FULL))
+                : List.of();
+        return new Status.Server(
+                isReady ? Status.Phase.READY : Status.Phase.STARTING, version, List.of(), warnings, null, null);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.databases.declaration.Declaration.Login;
 import net.statemesh.databases.declaration.Status;
+import net.statemesh.databases.engine.Capacity;
 import net.statemesh.databases.engine.Pod;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,7 @@ class RedisEngineTest {
 
     private Pod pod;
     private RedisEngine engine;
+    private long freeBytes = 900 << 20;
 
     @BeforeEach
     void create(@TempDir Path data, @TempDir Path run) throws IOException {
@@ -34,7 +36,9 @@ class RedisEngineTest {
             pod = new Pod(data, run, (InetSocketAddress) free.getLocalSocketAddress(), 8 << 20);
         }
         engine = new RedisEngine(
-                pod, Files.createSymbolicLink(run.resolve("redis-server"), Path.of("/usr/bin/redis-check-rdb")));
+                pod,
+                Files.createSymbolicLink(run.resolve("redis-server"), Path.of("/usr/bin/redis-check-rdb")),
+                _ -> new Capacity(1L << 30, freeBytes));
     }
 
     @AfterEach
@@ -107,6 +111,18 @@ class RedisEngineTest {
             assertThat(client.send("SET more x")).startsWith("-OOM");
             assertThat(client.send("STRLEN large")).isEqualTo(":5000001");
         }
+    }
+
+    @Test
+    void nearlyFullVolumeWarnsUntilItHasSpaceAgain() throws Exception {
+        declare(OLD);
+        freeBytes = 8 << 20;
+        assertThat(engine.status().warnings())
+                .extracting(Status.Warning::problem)
+                .containsExactly(Status.Problem.DISK_FULL);
+
+        freeBytes = 64 << 20;
+        assertThat(engine.status().warnings()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.databases.postgres.plan;
 
+import net.statemesh.databases.engine.Capacity;
+
 /**
  * Divides a volume. As it fills, a test restore is cancelled first, then unarchived WAL is discarded, and only then does
  * the database become read-only.
@@ -18,7 +20,7 @@ public record Space(long totalBytes, long freeBytes) {
     private static final long COPY_WAL_BYTES = 6 * SEGMENT_BYTES;
 
     private long margin() {
-        return Math.clamp(totalBytes / 20, 64L << 20, 1L << 30);
+        return new Capacity(totalBytes, freeBytes).marginBytes();
     }
 
     public long maxWalBytes() {
