@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.error.StateMeshException;
@@ -129,6 +130,9 @@ final class Connect extends DatabaseVerb {
                 // The text can contain secrets, and the API server logs the arguments of a command.
                 return attached.withInput(
                         client, new ByteArrayInputStream((command + "\n").getBytes(StandardCharsets.UTF_8)));
+            }
+            if (database.spec().engine() == DatabaseEngine.POSTGRES && !streams.inIsTerminal()) {
+                return attached.withInput(client, DumpHeader.portable(streams.in()));
             }
             return isInteractive ? attached.inTerminal(client) : attached.withStandardInput(client);
         };
