@@ -2,6 +2,7 @@
 package net.statemesh.cli.databases;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,6 +16,9 @@ import net.statemesh.cli.output.Console;
 
 /** Waits for a database, and shows what it waits for. A timeout throws. */
 final class DatabaseWatch {
+    /** The zone asks a server for its state every 20 seconds, and may just have done so. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(45);
+
     private final ProjectDatabases databases;
     private final Console console;
     private final String name;
@@ -69,14 +73,35 @@ final class DatabaseWatch {
                 .filter(database -> database.isStuck() || (database.followsSpec() && isComplete.test(database))));
     }
 
+    /**
+     * Returns the database once its server has noticed that the volume has grown, which is later than the zone does. If the warning about
+     * a full volume stays, the growth was too small.
+     */
+    DatabaseView afterGrowth(DatabaseView grown) {
+        if (!isFull(grown)) {
+            return grown;
+        }
+        return states().await(
+                        Collections.min(List.of(timeout, REPORT_DELAY)),
+                        found -> found.map(DatabaseView::new).filter(database -> !isFull(database)))
+                .orElse(grown);
+    }
+
+    private static boolean isFull(DatabaseView database) {
+        return Reason.DATABASE_VOLUME_FULL.equals(database.status().reason());
+    }
+
+    private ObjectStates states() {
+        return new ObjectStates(databases.api(), databases.lookup().path(), name);
+    }
+
     void gone(DatabaseView deleted) {
         await(found -> Optional.of(true)
                 .filter(_ -> found.filter(it -> it.uid().equals(deleted.uid())).isEmpty()));
     }
 
     private <T> T await(Function<Optional<DatabaseView>, Optional<T>> judge) {
-        return new ObjectStates(databases.api(), databases.lookup().path(), name)
-                .await(timeout, found -> {
+        return states().await(timeout, found -> {
                     Optional<DatabaseView> database = found.map(DatabaseView::new);
                     Optional<T> result = judge.apply(database);
                     database.filter(it -> result.isEmpty() && it.isObserved()).ifPresent(this::show);

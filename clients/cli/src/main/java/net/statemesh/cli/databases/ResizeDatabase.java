@@ -44,13 +44,13 @@ final class ResizeDatabase extends DatabaseChange {
             }
             new DatabaseCost(databases, console).admit(Optional.of(current.spec()), next);
         });
-        return report(
-                "resized  database " + name,
-                await(
-                        databases,
-                        changed,
-                        database -> provisioned(database)
-                                >= Quantities.bytes(database.spec().size())));
+        DatabaseView resized = await(databases, changed, ResizeDatabase::hasItsSize);
+        boolean hasGrown = wait.wanted() && !hasItsSize(changed);
+        return report("resized  database " + name, hasGrown ? watch(databases).afterGrowth(resized) : resized);
+    }
+
+    private static boolean hasItsSize(DatabaseView database) {
+        return provisioned(database) >= Quantities.bytes(database.spec().size());
     }
 
     private static long provisioned(DatabaseView database) {
