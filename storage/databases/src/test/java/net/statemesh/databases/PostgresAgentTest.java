@@ -119,9 +119,32 @@ class PostgresAgentTest {
 
         pod.sql("INSERT INTO t VALUES (10)");
         pod.stop();
+        // Earlier releases archived only finished segments, as a clean shutdown still does.
+        bucket.deleteTails("source");
         TestPod latest = restore("latest", bucket.folder("source"), null);
         latest.ready();
         assertThat(latest.sql(ROWS)).isEqualTo("9,10");
+    }
+
+    @Test
+    void lightUseWritesLittleAndSurvivesTheLossOfTheVolume() throws Exception {
+        startWithBackups();
+        long start = pod.writtenBytes();
+        for (int row = 2; row <= 6; row++) {
+            pod.sql("INSERT INTO t VALUES (" + row + ")");
+            archiveNow();
+        }
+        long archived = pod.writtenBytes();
+        request(null, "now", null);
+        pod.archive(archive -> "now".equals(archive.verifyRequest()));
+        long verified = pod.writtenBytes();
+
+        assertThat(archived - start).as("five rows, archived one by one").isLessThan(2 << 20);
+        assertThat(verified - archived).as("a test restore").isLessThan(64 << 20);
+        pod.cutPower();
+        TestPod copy = restore("copy", bucket.folder("source"), null);
+        copy.ready();
+        assertThat(copy.sql(ROWS)).isEqualTo("1,2,3,4,5,6");
     }
 
     @Test
@@ -130,9 +153,8 @@ class PostgresAgentTest {
         String earlierState = Files.readString(pod.data.resolve("postgres/archive.json"));
         String earlierMark = Files.readString(pod.data.resolve("postgres/last-mark"));
         String segment = pod.sql("INSERT INTO t VALUES (2); SELECT pg_walfile_name(pg_current_wal_insert_lsn())");
-        long time = now();
-        request(null, null, "now");
-        pod.archive(archive -> archive.ranges().getLast().toMillis() >= time);
+        pod.superuser("app", "SELECT pg_switch_wal()");
+        archiveNow();
         bucket.deleteWal("source", segment);
 
         request(null, "first", null);
@@ -190,6 +212,35 @@ class PostgresAgentTest {
                 bucket.folder("source"), ranges.getLast().fromMillis());
         copy.declare().ready();
         assertThat(copy.sql(ROWS)).isEqualTo("1,2,3");
+        copy.stop();
+
+        TestPod beforeGap =
+                restore("before-gap", bucket.folder("source"), ranges.getFirst().toMillis());
+        beforeGap.ready();
+        assertThat(beforeGap.sql(ROWS)).isEqualTo("1");
+    }
+
+    @Test
+    void volumeThatWasSetBackDoesNotReplaceTheArchivedHistory() throws Exception {
+        startWithBackups();
+        Path snapshot = folder.resolve("snapshot");
+        pod.cutPower();
+        TestPod.run("cp", "-a", pod.data.resolve("postgres"), snapshot);
+        pod.start().ready();
+        // The filler spreads the unfinished segment over several objects.
+        pod.sql("CREATE TABLE filler AS SELECT generate_series(1, 20000); INSERT INTO t VALUES (2)");
+        long time = archiveNow();
+
+        pod.cutPower();
+        FileTree.remove(pod.data.resolve("postgres"));
+        TestPod.run("cp", "-a", snapshot, pod.data.resolve("postgres"));
+        assertThat(pod.start().warning(Status.Problem.ARCHIVE_FAILING)).contains("older than the backups");
+        pod.sql("INSERT INTO t VALUES (3)");
+        pod.stop();
+
+        TestPod copy = restore("copy", bucket.folder("source"), time);
+        copy.ready();
+        assertThat(copy.sql(ROWS)).isEqualTo("1,2");
     }
 
     @Test
@@ -265,6 +316,14 @@ class PostgresAgentTest {
         pod.sql("CREATE TABLE t AS SELECT 1 n");
         request(null, null, null);
         return pod.archive(archive -> !archive.ranges().isEmpty()).ranges().getFirst();
+    }
+
+    /** Returns the present time once it can be restored. */
+    private long archiveNow() throws Exception {
+        long time = now();
+        request(null, null, "at-" + time);
+        pod.archive(archive -> archive.ranges().getLast().toMillis() >= time);
+        return time;
     }
 
     private void request(String backup, String verify, String archive) throws Exception {

@@ -13,7 +13,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.identity.AlternativeNames;
@@ -81,10 +80,23 @@ final class TestBucket implements AutoCloseable {
 
     /** Deletes the WAL segments of a folder whose names begin with the prefix. */
     void deleteWal(String folder, String prefix) throws Exception {
-        Matcher keys = Pattern.compile("<Key>(" + folder + "/archive/[^<]*/" + prefix + "[^<]*)")
-                .matcher(request("GET", ""));
-        assertThat(keys.find()).isTrue();
-        request("DELETE", "/" + keys.group(1));
+        delete(folder + "/archive/[^<]*/" + prefix);
+    }
+
+    void deleteTails(String folder) throws Exception {
+        delete(folder + "/wal-tail-1/");
+    }
+
+    private void delete(String keyPattern) throws Exception {
+        List<String> keys = Pattern.compile("<Key>(" + keyPattern + "[^<]*)")
+                .matcher(request("GET", ""))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(keys).isNotEmpty();
+        for (String key : keys) {
+            request("DELETE", "/" + key);
+        }
     }
 
     private String request(String method, String path) throws Exception {

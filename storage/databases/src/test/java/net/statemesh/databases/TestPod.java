@@ -37,6 +37,7 @@ import org.slf4j.Logger;
 final class TestPod implements AutoCloseable {
     static final Path VERSIONS = Path.of("/usr/lib/postgresql");
     static final Declaration.Login FIRST = new Declaration.Login("app_a", "first-password");
+    private static final int WRITTEN_SECTORS_FIELD = 6;
 
     final Path data;
     Path versions = VERSIONS;
@@ -237,6 +238,13 @@ final class TestPod implements AutoCloseable {
             process.children().forEach(ProcessHandle::destroyForcibly);
             await().until(() -> !process.isAlive());
         }
+    }
+
+    /** Flushes the volume, and returns how much its device has been given to write so far. */
+    long writtenBytes() throws IOException {
+        run("sync", "-f", data);
+        Path statistics = Path.of("/sys/dev/block", run("mountpoint", "--fs-devno", data), "stat");
+        return 512 * Long.parseLong(Files.readString(statistics).strip().split(" +", -1)[WRITTEN_SECTORS_FIELD]);
     }
 
     /** Returns a file that leaves only this much space. */

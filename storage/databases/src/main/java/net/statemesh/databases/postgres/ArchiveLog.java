@@ -89,7 +89,7 @@ final class ArchiveLog {
             try {
                 Files.move(
                         statusFolder(cluster).resolve(segment + READY),
-                        statusFolder(cluster).resolve(segment + ".done"),
+                        doneFile(cluster, segment),
                         StandardCopyOption.REPLACE_EXISTING);
             } catch (NoSuchFileException _) {
                 // The segment was archived meanwhile.
@@ -97,7 +97,12 @@ final class ArchiveLog {
         }
     }
 
-    private static Path statusFolder(Path cluster) {
+    /** The file exists from when a segment leaves the queue until PostgreSQL reuses the segment. */
+    static Path doneFile(Path cluster, String segment) {
+        return statusFolder(cluster).resolve(segment + ".done");
+    }
+
+    static Path statusFolder(Path cluster) {
         return cluster.resolve("pg_wal/archive_status");
     }
 }

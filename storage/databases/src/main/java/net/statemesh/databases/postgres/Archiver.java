@@ -38,7 +38,8 @@ final class Archiver implements AutoCloseable {
     private final ArchiveState.Destination destination;
     private final PgBackRest pgBackRest;
     private final Restores restores;
-    private final CoverageObject object;
+    private final ArchiveObjects bucket;
+    private final WalTail tail;
     private final Marks marks;
     private final Daemon marking;
     private volatile Declaration.Backups policy;
@@ -51,8 +52,9 @@ final class Archiver implements AutoCloseable {
         this.pgBackRest = pgBackRest;
         this.restores = restores;
         this.policy = policy;
-        object = new CoverageObject(policy.repository());
-        marks = new Marks(server, log, object);
+        bucket = new ArchiveObjects(policy.repository());
+        tail = new WalTail(bucket, policy.repository().passphrase());
+        marks = new Marks(server, log, bucket, tail);
         marking = Daemon.startOnPlatformThread(
                 "archive", Set.of(IOException.class), () -> marks.advance(this.policy.archiveRequest()));
     }
@@ -80,11 +82,12 @@ final class Archiver implements AutoCloseable {
 
     private void list() throws IOException, InterruptedException {
         // This fails sooner than pgBackRest, and with a clearer message.
-        Coverage published = object.read();
+        Coverage published = bucket.readCoverage();
         ArchiveState.Destination prepared = log.state().prepared();
         pgBackRest.prepare(prepared.location().equals(destination.location()) && !prepared.equals(destination));
         log.requireNotBehind(published);
         recordBackups();
+        pgBackRest.allowArchiving();
         marks.allow();
     }
 
@@ -97,7 +100,7 @@ final class Archiver implements AutoCloseable {
     private void backUp(Schedule.BackupType type, Declaration.Backups wanted) throws IOException, InterruptedException {
         // After a failure, the bucket is checked until it responds, so that an outage does not lengthen the backoff.
         listedMillis = 0;
-        log.requireNotBehind(object.read());
+        log.requireNotBehind(bucket.readCoverage());
         pgBackRest.backUp(type, wanted.retentionDays());
         recordBackups();
         long start = System.nanoTime();
@@ -106,6 +109,9 @@ final class Archiver implements AutoCloseable {
         }
         log.update(state -> state.backedUp(wanted.backupRequest()));
         LOG.info("The backup is complete.");
+        for (Coverage.Span span : log.state().coverage().expired(log.state().backups())) {
+            tail.remove(span);
+        }
     }
 
     private void verify(Declaration.Backups wanted) throws IOException, InterruptedException {
@@ -183,6 +189,6 @@ final class Archiver implements AutoCloseable {
     @Override
     public void close() {
         stopThreads();
-        object.close();
+        bucket.close();
     }
 }

@@ -11,7 +11,7 @@ import net.statemesh.databases.postgres.plan.ArchiveState;
 import net.statemesh.databases.postgres.plan.Coverage;
 import org.jspecify.annotations.Nullable;
 
-/** Extends the {@link Coverage}. Unlike {@code archive_timeout}, it writes no WAL while the bucket is unreachable. */
+/** Extends the {@link Coverage}. Unlike {@code archive_timeout}, it finishes no segment early. */
 final class Marks {
     /** A change waits for at most this long before its upload begins. */
     private static final long INTERVAL_MILLIS = 30_000;
@@ -28,19 +28,24 @@ final class Marks {
     private static final String ENDED =
             "pg_snapshot_xmax(s)::text::bigint - (SELECT count(*) FROM pg_snapshot_xip(s)) FROM pg_current_snapshot() s;";
 
-    /** The time is after the snapshot, and the pause puts the commit after the time. */
+    /**
+     * The time is after the snapshot, and the pause puts the commit after the time. Without the message, the commit would
+     * not wait for the disk. The last row is the position of the last flushed byte.
+     */
     private static final String MARK = "BEGIN; SELECT ceil(extract(epoch FROM clock_timestamp()) * 1000), " + ENDED
-            + " SELECT pg_current_xact_id() FROM pg_sleep(0.002); COMMIT; SELECT pg_walfile_name(pg_switch_wal());";
+            + " SELECT pg_logical_emit_message(true, 'statemesh', '') FROM pg_sleep(0.002); COMMIT;"
+            + " SELECT * FROM pg_walfile_name_offset(pg_current_wal_flush_lsn() - 1);";
 
     /** After three failures, PostgreSQL's archiver sleeps for a minute unless it gets a signal. */
     private static final String WAKE_ARCHIVER =
             "SELECT pg_reload_conf() FROM pg_stat_archiver WHERE last_failed_time > coalesce(last_archived_time, '-infinity')";
 
-    private record Mark(Coverage.Span span, long endedTransactions, String segment) {}
+    private record Mark(Coverage.Span span, long endedTransactions, WalTail.Prefix flushed) {}
 
     private final Server server;
     private final ArchiveLog log;
-    private final CoverageObject object;
+    private final ArchiveObjects bucket;
+    private final WalTail tail;
     private volatile @Nullable Mark pending;
     private volatile @Nullable String failure;
     private @Nullable Mark archived;
@@ -49,10 +54,11 @@ final class Marks {
     private long checkedMillis;
     private long intervalMillis;
 
-    Marks(Server server, ArchiveLog log, CoverageObject object) {
+    Marks(Server server, ArchiveLog log, ArchiveObjects bucket, WalTail tail) {
         this.server = server;
         this.log = log;
-        this.object = object;
+        this.bucket = bucket;
+        this.tail = tail;
     }
 
     /** Nothing happens until the folder is known to hold this volume's history. */
@@ -72,8 +78,8 @@ final class Marks {
                 state.awaitsMark() && now >= state.backups().getLast().usableMillis();
         try {
             if (pending != null) {
-                if (!confirm(CoverageObject.TIMEOUT) && waited >= RETRY_MILLIS) {
-                    publish(state.coverage().current(), CoverageObject.TIMEOUT);
+                if (!confirm(ArchiveObjects.TIMEOUT) && waited >= RETRY_MILLIS) {
+                    publish(state.coverage().current(), ArchiveObjects.TIMEOUT);
                     server.sql(WAKE_ARCHIVER);
                     checkedMillis = now;
                 }
@@ -101,7 +107,7 @@ final class Marks {
         }
         publish(
                 new Coverage.Span(last.span().fromMillis(), last.span().markMillis(), nowMillis),
-                CoverageObject.TIMEOUT);
+                ArchiveObjects.TIMEOUT);
         return true;
     }
 
@@ -110,17 +116,23 @@ final class Marks {
         List<String> values = List.of(server.sql("postgres", MARK, limit).split("[|\n]", -1));
         long time = Long.parseLong(values.getFirst());
         log.noteMark(time);
-        pending = new Mark(new Coverage.Span(from, time, time), Long.parseLong(values.get(1)) + 1, values.getLast());
+        pending = new Mark(
+                new Coverage.Span(from, time, time),
+                Long.parseLong(values.get(1)) + 1,
+                new WalTail.Prefix(values.get(values.size() - 2), Integer.parseInt(values.getLast()) + 1));
     }
 
     private boolean confirm(Duration timeout) throws IOException, InterruptedException {
         Mark mark = pending;
         if (mark == null
                 || ArchiveLog.queue(server.folder()).stream()
-                        .anyMatch(segment -> segment.compareTo(mark.segment()) <= 0)) {
+                        .anyMatch(segment -> segment.compareTo(mark.flushed().segment()) <= 0)) {
             return false;
         }
-        // If the segment was discarded instead, its span has already ended and does not grow.
+        // If a segment was discarded instead, its span has already ended, keeps its tail and does not grow.
+        if (mark.span().fromMillis() == log.state().coverage().current().fromMillis()) {
+            tail.upload(mark.span(), server.folder(), mark.flushed(), timeout);
+        }
         publish(mark.span(), timeout);
         archived = mark;
         pending = null;
@@ -130,7 +142,7 @@ final class Marks {
 
     /** The bucket comes first, so that the status never offers a time that a restore would refuse. */
     private void publish(Coverage.Span span, Duration timeout) throws IOException, InterruptedException {
-        object.write(log.state().coverage().with(span), timeout);
+        bucket.writeCoverage(log.state().coverage().with(span), timeout);
         log.update(state -> state.archived(span));
         failure = null;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,10 +53,13 @@ final class PgBackRest {
             """;
 
     private final Path config;
+    private final Path permit;
 
     /** Writes the configuration to {@code run}, which also has the server's socket. */
     PgBackRest(Declaration.Repository repository, Path folder, Path run, int port) throws IOException {
         config = run.resolve("pgbackrest.conf");
+        permit = run.resolve("archiving-allowed");
+        Files.deleteIfExists(permit);
         URI endpoint = URI.create(repository.endpoint());
         List<String> lines = new ArrayList<>(List.of(
                 "lock-path=" + run,
@@ -69,7 +73,7 @@ final class PgBackRest {
                 "repo1-s3-key-secret=" + repository.secretKey(),
                 "repo1-cipher-pass=" + repository.passphrase(),
                 "repo1-storage-ca-file="
-                        + write(run.resolve("bucket-ca.crt"), CoverageObject.authorities(repository))));
+                        + write(run.resolve("bucket-ca.crt"), ArchiveObjects.authorities(repository))));
         lines.addAll(List.of(
                 "[database]", "pg1-path=" + folder, "pg1-socket-path=" + run, "pg1-port=" + port, "pg1-user=postgres"));
         write(config, COMMON + String.join("\n", lines) + "\n");
@@ -97,8 +101,14 @@ final class PgBackRest {
                 Programs.SHORT);
     }
 
+    /** The command fails, and the WAL waits, until {@link #allowArchiving} is called. */
     String archiveCommand() {
-        return String.join(" ", command("archive-push", "%p"));
+        return "test -e " + permit + " && " + String.join(" ", command("archive-push", "%p"));
+    }
+
+    /** A volume that was set back finishes its segment differently, and a restore would prefer that to the {@link WalTail}. */
+    void allowArchiving() throws IOException {
+        Files.writeString(permit, "");
     }
 
     /** PostgreSQL takes any status below 126 for the end of the archive, but only 1 means that a file is missing. */

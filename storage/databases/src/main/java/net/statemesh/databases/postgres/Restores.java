@@ -70,15 +70,18 @@ record Restores(Volume volume, Path versions, Path run) {
         }
         Files.createDirectory(folder);
         pgBackRest.download(plan.backup());
+        try (ArchiveObjects bucket = new ArchiveObjects(source.repository())) {
+            new WalTail(bucket, source.repository().passphrase()).download(plan.span(), folder);
+        }
         return new Result(programs, replay(programs, folder, pgBackRest, plan));
     }
 
     private static RestorePlan.Replay plan(Declaration.Restore source, PgBackRest pgBackRest)
             throws IOException, InterruptedException {
-        try (CoverageObject object = new CoverageObject(source.repository())) {
+        try (ArchiveObjects bucket = new ArchiveObjects(source.repository())) {
             while (true) {
                 switch (RestorePlan.of(
-                        object.read(), pgBackRest.list(), source.timeMillis(), System.currentTimeMillis())) {
+                        bucket.readCoverage(), pgBackRest.list(), source.timeMillis(), System.currentTimeMillis())) {
                     case RestorePlan.Replay replay -> {
                         return replay;
                     }

@@ -69,6 +69,13 @@ public record Coverage(List<Span> spans) {
                 .toList());
     }
 
+    /** Returns the spans that have ended, and that no backup reaches any longer. */
+    public List<Span> expired(List<BaseBackup> backups) {
+        return spans.subList(0, spans.size() - 1).stream()
+                .filter(span -> span.bases(backups, span.toMillis()).isEmpty())
+                .toList();
+    }
+
     public List<Status.Range> ranges(List<BaseBackup> backups) {
         return spans.stream()
                 .flatMap(span -> span.bases(backups, span.toMillis()).stream()

@@ -19,7 +19,8 @@ public sealed interface RestorePlan {
      * @param toEnd whether it continues from there to the end of the archive
      * @param stateMillis until when the source's data stayed as it was at the target
      */
-    record Replay(BaseBackup backup, long targetMillis, boolean toEnd, long stateMillis) implements RestorePlan {}
+    record Replay(BaseBackup backup, Coverage.Span span, long targetMillis, boolean toEnd, long stateMillis)
+            implements RestorePlan {}
 
     record Wait() implements RestorePlan {}
 
@@ -36,7 +37,7 @@ public sealed interface RestorePlan {
             List<BaseBackup> bases = span.bases(backups, time);
             boolean hidesGap = timeMillis == null && !span.equals(coverage.current());
             if (time <= span.toMillis() && !bases.isEmpty() && !hidesGap) {
-                return new Replay(bases.getLast(), Math.min(time, span.markMillis()), timeMillis == null, time);
+                return new Replay(bases.getLast(), span, Math.min(time, span.markMillis()), timeMillis == null, time);
             }
         }
         boolean awaitsMark = backups.stream()

@@ -39,6 +39,9 @@ public final class Settings {
         settings.put("shared_buffers", "16MB");
         settings.put("max_wal_size", "64MB");
         settings.put("min_wal_size", "32MB");
+        // Its folder is either removed or synced as a whole, so replayed WAL need not reach the replicas.
+        settings.put("fsync", "off");
+        settings.put("wal_init_zero", "off");
         settings.put("autovacuum", "off");
         settings.put("log_min_messages", "fatal");
         // A hot standby would need limits as high as those of the server that wrote the WAL.

@@ -33,6 +33,13 @@ class ArchivePlansTest {
     }
 
     @Test
+    void onlyAnEndedSpanWithoutBackupsHasExpired() {
+        assertThat(BOTH.expired(ALL)).isEmpty();
+        assertThat(BOTH.expired(List.of(AFTER_GAP))).containsExactly(BEFORE_GAP.current());
+        assertThat(BOTH.expired(List.of())).containsExactly(BEFORE_GAP.current());
+    }
+
+    @Test
     void exactlyTheOfferedTimesCanBeRestored() {
         for (long time = 0; time < 300_000; time += 500) {
             boolean offered = (time >= 13_000 && time <= 90_000) || (time >= 203_000 && time <= 240_000);
@@ -44,11 +51,11 @@ class ArchivePlansTest {
     @Test
     void replayStartsAtTheNewestFinishedBackupAndEndsAtAMark() {
         assertThat(RestorePlan.of(BOTH, ALL, 52_500L, DAY))
-                .isEqualTo(new RestorePlan.Replay(FIRST, 52_500, false, 52_500));
+                .isEqualTo(new RestorePlan.Replay(FIRST, BEFORE_GAP.current(), 52_500, false, 52_500));
         assertThat(RestorePlan.of(BOTH, ALL, 80_000L, DAY))
-                .isEqualTo(new RestorePlan.Replay(SECOND, 70_000, false, 80_000));
+                .isEqualTo(new RestorePlan.Replay(SECOND, BEFORE_GAP.current(), 70_000, false, 80_000));
         assertThat(RestorePlan.of(BOTH, ALL, null, DAY))
-                .isEqualTo(new RestorePlan.Replay(AFTER_GAP, 210_000, true, 240_000));
+                .isEqualTo(new RestorePlan.Replay(AFTER_GAP, BOTH.current(), 210_000, true, 240_000));
     }
 
     @Test

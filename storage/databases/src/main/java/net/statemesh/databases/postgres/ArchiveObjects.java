@@ -38,15 +38,15 @@ import net.statemesh.machine.Tls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Coverage} beside pgBackRest's files, so that a restore needs only the bucket. It signs its two
- * requests itself, because the AWS SDK would take memory from every database.
+ * The agent's own objects beside pgBackRest's files, so that a restore needs only the bucket. It signs its few requests
+ * itself, because the AWS SDK would take memory from every database.
  */
-final class CoverageObject implements AutoCloseable {
+final class ArchiveObjects implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final String NAME = "coverage-1.json";
+    private static final String COVERAGE = "coverage-1.json";
     private static final Path PUBLIC_AUTHORITIES = Path.of("/etc/ssl/certs/ca-certificates.crt");
-    private static final int MAX_BYTES = 64 << 10;
+    private static final int MAX_BYTES = 512 << 10;
     private static final String SIGNED_HEADERS = "host;x-amz-content-sha256;x-amz-date";
     private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w{1,64})</Code>");
     private static final DateTimeFormatter TIME =
@@ -55,7 +55,7 @@ final class CoverageObject implements AutoCloseable {
     private final Declaration.Repository repository;
     private @Nullable BoundedHttpClient http;
 
-    CoverageObject(Declaration.Repository repository) {
+    ArchiveObjects(Declaration.Repository repository) {
         this.repository = repository;
     }
 
@@ -64,22 +64,35 @@ final class CoverageObject implements AutoCloseable {
         return own == null || own.isBlank() ? Files.readString(PUBLIC_AUTHORITIES) : own;
     }
 
-    private Optional<byte[]> fetch() throws IOException, InterruptedException {
-        HttpResponse<byte[]> response = send("GET", new byte[0], TIMEOUT);
-        return errorCode(response).equals("NoSuchKey") ? Optional.empty() : Optional.of(body(response));
-    }
-
-    Coverage read() throws IOException, InterruptedException {
-        Optional<byte[]> stored = fetch();
+    Coverage readCoverage() throws IOException, InterruptedException {
+        Optional<byte[]> stored = get(COVERAGE);
         return stored.isEmpty() ? Coverage.NONE : Json.tolerant().readValue(stored.get(), Coverage.class);
     }
 
-    void write(Coverage coverage, Duration timeout) throws IOException, InterruptedException {
-        body(send("PUT", Json.bytes(coverage), timeout));
+    void writeCoverage(Coverage coverage, Duration timeout) throws IOException, InterruptedException {
+        put(COVERAGE, Json.bytes(coverage), timeout);
+    }
+
+    Optional<byte[]> get(String name) throws IOException, InterruptedException {
+        HttpResponse<byte[]> response = send("GET", name, new byte[0], TIMEOUT);
+        return response.statusCode() != 200 && errorCode(response).equals("NoSuchKey")
+                ? Optional.empty()
+                : Optional.of(body(response));
+    }
+
+    void put(String name, byte[] content, Duration timeout) throws IOException, InterruptedException {
+        body(send("PUT", name, content, timeout));
+    }
+
+    void delete(String name) throws IOException, InterruptedException {
+        HttpResponse<byte[]> response = send("DELETE", name, new byte[0], TIMEOUT);
+        if (!errorCode(response).equals("NoSuchKey")) {
+            body(response);
+        }
     }
 
     private byte[] body(HttpResponse<byte[]> response) throws IOException {
-        if (response.statusCode() != 200) {
+        if (response.statusCode() != 200 && response.statusCode() != 204) {
             throw new IOException("The bucket " + repository.bucket() + " responded with " + errorCode(response)
                     + ". Check its URL, access key and quota.");
         }
@@ -91,10 +104,10 @@ final class CoverageObject implements AutoCloseable {
         return code.find() ? code.group(1) : "status " + response.statusCode();
     }
 
-    private HttpResponse<byte[]> send(String method, byte[] body, Duration timeout)
+    private HttpResponse<byte[]> send(String method, String name, byte[] body, Duration timeout)
             throws IOException, InterruptedException {
         try {
-            return client().send(signed(method, body), MAX_BYTES, timeout);
+            return client().send(signed(method, name, body), MAX_BYTES, timeout);
         } catch (IOException | GeneralSecurityException e) {
             String cause = Stream.<Throwable>iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
                     .map(Throwable::getMessage)
@@ -118,8 +131,8 @@ final class CoverageObject implements AutoCloseable {
     }
 
     /** Uses Signature Version 4. The names in a repository have no characters that need encoding. */
-    private HttpRequest signed(String method, byte[] body) throws GeneralSecurityException {
-        URI url = URI.create(repository.location().replace(":443/", "/") + "/" + NAME);
+    private HttpRequest signed(String method, String name, byte[] body) throws GeneralSecurityException {
+        URI url = URI.create(repository.location().replace(":443/", "/") + "/" + name);
         String time = TIME.format(Instant.now());
         String hash = hash(body);
         List<String> scope = List.of(time.substring(0, time.indexOf('T')), repository.region(), "s3", "aws4_request");
