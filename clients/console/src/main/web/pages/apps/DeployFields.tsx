@@ -129,7 +129,7 @@ export function ComposeFields({ changed }: { changed: () => void }) {
         label="Content"
         name="compose"
         rows={14}
-        placeholder={'services:\n  web:\n    image: nginx:1.27\n    ports: [{target: 80, app_protocol: http}]'}
+        placeholder={"services:\n  web:\n    image: nginx:1.27\n    ports: [{target: 80, app_protocol: http}]"}
         hint="Services that build from or mount local files need the CLI: statemesh deploy."
       />
       <TextField label="Content of .env" name="dotEnv" placeholder="NAME=value" hint="Values for the variables in the file." />

@@ -29,7 +29,9 @@ function Rollback({ scope, application, release }: TabProps & { release: Release
   const work = () => rollOut(scope.name, "rollback", body, setProgress).then(() => `The settings of release ${number} are serving again.`);
   return (
     <FormButton label="Roll back" title={`Roll back to release ${number}?`} submit={`Roll back to ${number}`} work={work}>
-      <p>This makes a new release with the image and settings of release {number}. Replicas, guards, jobs, volumes and data stay as they are.</p>
+      <p>
+        This makes a new release with the image and settings of release {number}. Replicas, guards, jobs, volumes and data stay as they are.
+      </p>
       <code>{template.containers[0]?.image}</code>
       <p class="muted" role="status">
         {progress}
