@@ -72,7 +72,7 @@ class VolumeCommandsTest extends EndToEndFixture {
         return onlyDocument(ok(Map.of(), line + " -o json"));
     }
 
-    private static String stored(String folder) {
+    private static String keysOf(String folder) {
         return controller
                 .credentials(BackupAccess.SECRET, BackupAccess.keyOf(STORE + folder))
                 .orElse("");
@@ -127,9 +127,9 @@ class VolumeCommandsTest extends EndToEndFixture {
         assertThat(ok(key("temporary", "AWS_SESSION_TOKEN", "for-an-hour"), "backup rotated")
                         .err())
                 .contains("AWS_SESSION_TOKEN expires");
-        assertThat(stored("rotated")).contains("temporary", "for-an-hour", "words");
+        assertThat(keysOf("rotated")).contains("temporary", "for-an-hour", "words");
         assertThat(ok(key("appender"), "backup rotated").err()).contains("warning: old backups were not deleted");
-        String working = stored("rotated");
+        String working = keysOf("rotated");
         assertThat(working).contains("appender", "words").doesNotContain("for-an-hour");
 
         assertThat(volumes(key("wrong"), "backup rotated").err()).contains("InvalidAccessKeyId");
@@ -137,7 +137,7 @@ class VolumeCommandsTest extends EndToEndFixture {
                         .err())
                 .contains("AWS_SECRET_ACCESS_KEY is not set");
         assertThat(volumes(key("other"), "backup rotated --keep 0").err()).contains("--keep is 0");
-        assertThat(stored("rotated")).isEqualTo(working);
+        assertThat(keysOf("rotated")).isEqualTo(working);
     }
 
     @Test
@@ -151,7 +151,7 @@ class VolumeCommandsTest extends EndToEndFixture {
         ok(Map.of("AWS_CA_BUNDLE", bundle.toString()), "backup private --addressing-style virtual");
         ok(key("successor"), "backup private");
 
-        assertThat(stored("private"))
+        assertThat(keysOf("private"))
                 .contains("BEGIN CERTIFICATE", "\"virtualHosted\":true")
                 .doesNotContain("PRIVATE KEY");
         assertThat(volumes(
@@ -167,7 +167,7 @@ class VolumeCommandsTest extends EndToEndFixture {
     @Test
     void restoreLeavesStoredCredentialsAloneAndKeepsNoneOfItsOwn() {
         backedUp("live");
-        String before = stored("live");
+        String before = keysOf("live");
 
         assertThat(ok(key("reader"), "restore drill --backup " + STORE + "live").err())
                 .contains("drill has no daily backups");
@@ -175,7 +175,7 @@ class VolumeCommandsTest extends EndToEndFixture {
                         .code())
                 .isOne();
 
-        assertThat(stored("live")).isEqualTo(before);
+        assertThat(keysOf("live")).isEqualTo(before);
         assertThat(controller
                         .client
                         .secrets()
@@ -214,6 +214,6 @@ class VolumeCommandsTest extends EndToEndFixture {
         ok(key("writer", PASSPHRASE, "words"), "restore recovered --resume-backups --backup " + STORE + "lost");
 
         assertThat(ok(Map.of(), "info recovered").out()).contains("daily · keeps 30");
-        assertThat(stored("lost")).contains("writer");
+        assertThat(keysOf("lost")).contains("writer");
     }
 }
