@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.machine.SystemProgram;
 
-/** Calls the functions of the checkout's {@code scripts/}. */
+/** Calls the functions of the checkout's {@code scripts/}. Their messages go to descriptor 3, which discards them. */
 final class BuildScripts {
     private static final String PREAMBLE = """
-            set -euo pipefail; root=$0; say() { echo "$*" >&2; }
+            set -euo pipefail; root=$0; exec 3> /dev/null; say() { echo "$*" >&3; }
             for name in maven changes tests suites ci; do . "$root/scripts/$name.sh"; done
             """;
 

@@ -41,7 +41,7 @@ class JourneySelectionTest {
 
     @Test
     void theSelectionNamesTheFileThatCausedIt() throws Exception {
-        assertThat(BuildScripts.filter("select_journeys 2>&1", "money/billing/pom.xml"))
+        assertThat(BuildScripts.filter("select_journeys 3>&1", "money/billing/pom.xml"))
                 .containsExactly(
                         "Run the smoke journey workloads.",
                         "Run the journey billing, because money/billing/pom.xml has changed.",
@@ -74,7 +74,7 @@ class JourneySelectionTest {
         String[] files = {"storage/files/pom.xml", "node/capacity/pom.xml", "node/machines/pom.xml"};
 
         assertThat(journeysOf(files)).isEqualTo(journeysOf("pom.xml"));
-        assertThat(BuildScripts.filter("select_journeys 2>&1", files))
+        assertThat(BuildScripts.filter("select_journeys 3>&1", files))
                 .contains("Left out for time: ./build journeys files open vms");
     }
 

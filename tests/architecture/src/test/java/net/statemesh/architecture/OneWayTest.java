@@ -291,13 +291,16 @@ class OneWayTest {
                     .isEmpty();
         }
 
-        /** SystemProgram lies below the module of Backoff, and the pauses of Renewal grow fourfold. */
+        /** SystemProgram lies below the module of Backoff, the pauses of Renewal grow fourfold, and AlertTiming retries nothing. */
         @Test
         void pausesAreDoubledByBackoff() throws IOException {
             String pause = "(?i:pause|delay|backoff)\\w*";
             assertThat(sourcesWith(
                             "\\b2 \\* " + pause + "|" + pause + " (\\*=? 2\\b|<<)|multipliedBy\\(1L <<",
-                            Set.of("machine/SystemProgram", "zone/plan/certificate/Renewal")))
+                            Set.of(
+                                    "machine/SystemProgram",
+                                    "zone/plan/certificate/Renewal",
+                                    "launcher/prometheus/AlertTiming")))
                     .containsExactly("daemon/Backoff");
         }
 

@@ -12,13 +12,8 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.Objects;
-import net.statemesh.api.route.Precedence;
-import net.statemesh.api.route.Refused;
-import net.statemesh.api.route.RequestMatch;
-import net.statemesh.api.route.RouteClaim;
 import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
-import net.statemesh.api.validation.RuleValidation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,28 +67,6 @@ public record Entrypoint(
     /** The path as routers match it. */
     public RoutePath routePath() {
         return RoutePath.ofLiteral(path, pathType == PathType.EXACT, rules != null && rules.restrictsAccess());
-    }
-
-    /**
-     * Returns what routers close instead of serving this entrypoint, or null. They see a spec before the master has
-     * validated it, and any invalid rule may be a guard.
-     */
-    public Refused.@Nullable Extent refusedExtent() {
-        Refused pattern = routePath().refused();
-        if (pattern != null) {
-            return pattern.extent();
-        }
-        return rules == null || RuleValidation.check("rules", rules, speaks()).isEmpty() ? null : Refused.Extent.PATH;
-    }
-
-    public RouteClaim routeClaim() {
-        RoutePath place = routePath();
-        return RouteClaim.of(
-                speaks() == Protocol.HTTP,
-                place.path(),
-                place.exact(),
-                RequestMatch.ANY,
-                Precedence.of(rules, refusedExtent()));
     }
 
     public Entrypoint withPort(int other) {

@@ -22,6 +22,7 @@ import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortPool;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RoutePath;
+import net.statemesh.api.validation.EntrypointClaims;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,7 +212,7 @@ public record ApplicationRoutes(
     }
 
     private static Handling handling(Application application, Entrypoint entrypoint, List<Pod> ready) {
-        Refused.Extent refused = entrypoint.refusedExtent();
+        Refused.Extent refused = EntrypointClaims.refusedExtent(entrypoint);
         if (refused != null) {
             return Handling.refusing(entrypoint.speaks(), refused, null);
         }

@@ -20,6 +20,7 @@ import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.route.RouteClaim;
+import net.statemesh.api.validation.EntrypointClaims;
 import net.statemesh.api.validation.HostOwners;
 import net.statemesh.api.validation.Violation;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ public final class Claims implements HostOwners {
             return Optional.empty();
         }
         record Route(Application of, RouteClaim claim) {}
-        Route own = new Route(asking, entrypoint.routeClaim());
+        Route own = new Route(asking, EntrypointClaims.of(entrypoint));
         boolean isNew = !holds(asking, host);
         Stream<Route> others = all.stream()
                 .filter(other ->
@@ -90,7 +91,7 @@ public final class Claims implements HostOwners {
                 .filter(other -> holds(other, host) || (isNew && isOlder(other)))
                 .flatMap(other -> other.getSpec().entrypoints().stream()
                         .filter(each -> host.equals(each.host()))
-                        .map(each -> new Route(other, each.routeClaim())));
+                        .map(each -> new Route(other, EntrypointClaims.of(each))));
         List<Route> contest = Stream.concat(others, Stream.of(own))
                 .sorted(Comparator.comparing(Route::of, OLDEST_ROUTE_FIRST))
                 .toList();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.api.access;
+package net.statemesh.api.project;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
-import net.statemesh.api.project.DeletedProjects;
+import net.statemesh.api.access.UserNames;
 
 /**
  * Keeps a new user from inheriting what was granted to an earlier user of the same name. Projects and bindings refer to
