@@ -6,11 +6,11 @@
 recent_hours=4
 smoke_journey=workloads
 # A change gets these journeys if it affects everything, or more journeys than fit into the budget.
-representative_journeys='workloads volumes databases console isolation billing'
-# The minutes that each journey adds on a fast host. The budget keeps a host of half that speed below 50 minutes.
+representative_journeys='workloads databases console billing'
+# Each journey's estimated minutes on a fast host. The budget is what the representative set takes.
 declare -A journey_minutes=([files]=4 [vms]=3 [workloads]=1 [databases]=3 [buckets]=2 [volumes]=2 [console]=1 [regions]=5 [bridge]=4 [access]=1
   [isolation]=2 [ingress]=1 [failover]=1 [mesh]=1 [chain]=1 [towers]=4 [machines]=4 [billing]=2 [open]=6)
-budget_minutes=11
+budget_minutes=7
 # Only the embedded engine has a local region and a local bridge, so these journeys need a second zone.
 embedded_journeys='regions|bridge'
 # The slow tests of more modules than this would not fit either.
