@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ComponentChildren } from "preact";
 import type { Problem } from "../core/problem";
-import { Store } from "../core/store";
-import { type Remote, useStore } from "./hooks";
+import { type Remote, toast, useStore } from "./hooks";
 import { Icon, type IconName } from "./Icon";
 
 const TOAST_MILLIS = 6000;
@@ -50,8 +49,6 @@ export function Loaded<T>({ from, children }: { from: Remote<T>; children: (data
     </>
   );
 }
-
-const toast = new Store<{ text: string } | Problem | undefined>(undefined);
 
 /** Confirms an action for a few seconds. */
 export function notify(text: string): void {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useEffect, useLayoutEffect, useReducer, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useReducer, useRef, useState } from "preact/hooks";
 import { request } from "../api/http";
 import { watch } from "../api/kube";
 import { repeat } from "../api/repeat";
 import type { Resource } from "../api/resources";
 import { changed } from "../api/state";
 import { asProblem, type Problem } from "../core/problem";
-import type { Store } from "../core/store";
+import { Store } from "../core/store";
 
 /** A burst of changes is rendered once in this time. */
 export const BATCH_MILLIS = 100;
@@ -78,9 +78,22 @@ export function useWatch<T extends Resource>(path: string | undefined): Remote<T
   return remote;
 }
 
-/** The state of something that the user starts. `run` never throws, and tells whether the work has succeeded. */
+/** The message above all pages. */
+export const toast = new Store<{ text: string } | Problem | undefined>(undefined);
+
+/**
+ * The state of something that the user starts. `run` never throws, and tells whether the work has succeeded. If the work fails after its
+ * dialog or page has been closed, the failure is shown above the current page.
+ */
 export function useAction() {
   const [state, setState] = useState<{ busy?: boolean; problem?: Problem }>({});
+  const isClosed = useRef(false);
+  useLayoutEffect(
+    () => () => {
+      isClosed.current = true;
+    },
+    [],
+  );
   async function run(work: () => Promise<unknown>): Promise<boolean> {
     setState({ busy: true });
     try {
@@ -88,7 +101,8 @@ export function useAction() {
       setState({});
       return true;
     } catch (thrown) {
-      setState({ problem: asProblem(thrown) });
+      if (isClosed.current) toast.set(asProblem(thrown));
+      else setState({ problem: asProblem(thrown) });
       return false;
     } finally {
       changed.set({});

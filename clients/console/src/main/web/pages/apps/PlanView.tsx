@@ -1,49 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useEffect, useState } from "preact/hooks";
-import { request as send } from "../../api/http";
-import { recovered } from "../../api/state";
 import type { Plan } from "../../api/types";
 import { consoleText, warningsIn } from "../../core/advice";
 import type { DeployRequest } from "../../core/deploy";
 import { planLines } from "../../core/labels";
 import { centsUp, dollars } from "../../core/money";
-import { asProblem } from "../../core/problem";
 import { link, pathOf } from "../../core/route";
 import { Notice, ProblemView } from "../../ui/feedback";
-import { type Remote, useStore } from "../../ui/hooks";
+import { type Planned as PlannedAs, usePlanned } from "../../ui/planning";
 
-const TYPING_PAUSE_MILLIS = 500;
 const HOURS_IN_30_DAYS = 720n;
 
-type Planned = Remote<Plan> & { request?: DeployRequest };
+type Planned = PlannedAs<DeployRequest, Plan>;
 
-/** Has the server validate and price a request whenever the user pauses. A plan for older input is never returned. */
-export function usePlan(project: string, build: () => DeployRequest | undefined): Planned {
-  let input: Planned;
-  try {
-    input = { request: build() };
-  } catch (thrown) {
-    input = { problem: asProblem(thrown) };
-  }
-  const key = JSON.stringify(input.request ?? input.problem?.message);
-  const [result, setResult] = useState<Planned & { key?: string }>({});
-  useEffect(() => {
-    const controller = new AbortController();
-    const settle = (outcome: Planned) => controller.signal.aborted || setResult({ ...outcome, key });
-    const timer = setTimeout(() => {
-      if (!input.request) return void settle(input);
-      send<Plan>("POST", pathOf("projects", project, "plan"), input.request, controller.signal).then(
-        (data) => settle({ data }),
-        (thrown) => settle({ problem: asProblem(thrown) }),
-      );
-    }, TYPING_PAUSE_MILLIS);
-    return () => {
-      clearTimeout(timer);
-      controller.abort();
-    };
-  }, [key, useStore(recovered)]);
-  return { ...(result.key === key ? result : {}), request: input.request };
-}
+export const usePlan = (project: string, build: () => DeployRequest | undefined): Planned =>
+  usePlanned(pathOf("projects", project, "plan"), build);
 
 function NoPrice({ billing, unpriced = [] }: { billing: boolean; unpriced?: string[] }) {
   if (!billing) return <p class="muted">No price applies, because this zone does not bill.</p>;

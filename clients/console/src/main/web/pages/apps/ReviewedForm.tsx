@@ -3,10 +3,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { startDeploy } from "../../api/deploys";
 import type { DeployRequest, Fields } from "../../core/deploy";
-import { asProblem } from "../../core/problem";
 import type { Scope } from "../../shell/scope";
 import { DialogButton } from "../../ui/actions";
-import { Notice, notify, ProblemView, report } from "../../ui/feedback";
+import { Notice, notify, ProblemView } from "../../ui/feedback";
 import { fieldsOf } from "../../ui/fields";
 import { useAction } from "../../ui/hooks";
 import { PlanView, usePlan } from "./PlanView";
@@ -34,10 +33,7 @@ export function ReviewedForm({ scope, submit, build, done, close, children }: Pr
   useEffect(read, []);
 
   async function deploy(wanted: DeployRequest) {
-    await startDeploy(scope.name, wanted).catch((thrown) => {
-      if (!form.current) report(asProblem(thrown));
-      throw thrown;
-    });
+    await startDeploy(scope.name, wanted);
     notify(`Deployed ${wanted.name}.`);
     if (form.current) done(wanted);
   }

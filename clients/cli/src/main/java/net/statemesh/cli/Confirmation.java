@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.operation.OperationPlan;
 import picocli.CommandLine.Option;
 
 /**
@@ -27,11 +28,27 @@ public final class Confirmation {
         if (warning.isEmpty()) {
             return true;
         }
-        if (session.environment().inIsTerminal() && session.environment().errIsTerminal() && !yes) {
+        if (isInteractive(session) && !yes) {
             return given(session, warning.get() + " Continue?");
         }
         session.console().progress("Warning: " + warning.get());
         return true;
+    }
+
+    /** Shows the plan, and asks its question. Throws if there is neither a terminal nor {@code --yes}. */
+    public boolean given(Session session, OperationPlan plan) {
+        session.console().show(plan);
+        return given(session, plan.question());
+    }
+
+    /** Shows the plan, and asks its question in a terminal if something stops. A script continues. */
+    public boolean despite(Session session, OperationPlan plan) {
+        session.console().show(plan);
+        return plan.stops().isEmpty() || !isInteractive(session) || given(session, plan.question());
+    }
+
+    private static boolean isInteractive(Session session) {
+        return session.environment().inIsTerminal() && session.environment().errIsTerminal();
     }
 
     /** Whether the user confirmed. Throws if there is neither a terminal nor {@code --yes}. */

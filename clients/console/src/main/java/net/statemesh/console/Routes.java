@@ -35,6 +35,7 @@ import net.statemesh.console.login.LoginRoutes;
 import net.statemesh.console.login.OpenRequests;
 import net.statemesh.console.login.Origins;
 import net.statemesh.console.market.Market;
+import net.statemesh.console.operations.OperationRoutes;
 import net.statemesh.console.projects.ProjectRoutes;
 import net.statemesh.console.proxy.ChainRpc;
 import net.statemesh.console.proxy.Forwarder;
@@ -72,6 +73,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
     private final LoginRoutes logins;
     private final ProjectRoutes projects;
     private final DeployRoutes deploys;
+    private final OperationRoutes operations;
     private final PushRoutes pushes;
     private final ChainRpc chain;
     private final Market market;
@@ -87,6 +89,7 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
         logins = new LoginRoutes(zone, authenticator, open, clock);
         projects = new ProjectRoutes(zone, clock);
         deploys = new DeployRoutes(zone);
+        operations = new OperationRoutes(zone);
         pushes = new PushRoutes(zone, clock);
         chain = new ChainRpc(zone);
         market = new Market(parts.keep(new MarketSources(zone)));
@@ -136,6 +139,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
             new KubernetesProxy(zone).serve(exchange, caller.token());
         } else if (DeployRoutes.handles(path)) {
             deploys.serve(exchange, caller);
+        } else if (OperationRoutes.handles(path)) {
+            operations.serve(exchange, caller);
         } else if (path.startsWith(ProjectRoutes.PREFIX)) {
             projects.serve(exchange, caller);
         } else if (path.startsWith(AdminRoutes.PREFIX)) {

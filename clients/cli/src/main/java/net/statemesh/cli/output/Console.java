@@ -3,12 +3,14 @@ package net.statemesh.cli.output;
 
 import java.io.PrintStream;
 import java.util.List;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.OperationPlan;
 
 /**
  * Results go to standard output, progress to standard error, so that a pipe sees results only. Threads may share a
  * console. It does not escape control characters.
  */
-public final class Console {
+public final class Console implements DeployListener {
     private static final String GREEN = "\u001B[32m";
     private static final String DIM = "\u001B[2m";
     private static final String PLAIN = "\u001B[0m";
@@ -33,6 +35,7 @@ public final class Console {
     }
 
     /** Prints a progress line, unless {@code --quiet} is set. */
+    @Override
     public void progress(String line) {
         if (!quiet) {
             err.println(line);
@@ -41,8 +44,14 @@ public final class Console {
     }
 
     /** Prints a completed step as a progress line with a check mark. */
+    @Override
     public void done(String line) {
         progress("  " + (colours ? GREEN + "✓" + PLAIN : "✓") + " " + line);
+    }
+
+    /** Prints what an operation is going to do, as progress lines. */
+    public void show(OperationPlan plan) {
+        plan.lines().forEach(line -> progress("  " + line));
     }
 
     public String dim(String text) {

@@ -108,7 +108,7 @@ public final class DeployRoutes {
 
     private static void deploy(Exchange exchange, ApiClient api, String project) {
         DeployBody.Order order = DeployBody.parse(exchange.json());
-        ProgressStream.serve(exchange, listener -> order.deploy(api, project, listener));
+        ProgressStream.serve(exchange, listener -> order.deploy(api, project, listener).document());
     }
 
     private static void rollback(Exchange exchange, ApiClient api, String project) {
@@ -118,7 +118,7 @@ public final class DeployRoutes {
         ProgressStream.serve(
                 exchange,
                 listener -> Deployer.inServer(api, project, listener)
-                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT));
+                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT).document());
     }
 
     private static void delete(Exchange exchange, ApiClient api, String project, String name) {

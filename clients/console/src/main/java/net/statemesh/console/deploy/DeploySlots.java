@@ -7,20 +7,20 @@ import java.util.List;
 import net.statemesh.console.http.ConsoleErrors;
 
 /** Limits the requests that run at the same time, so that one user cannot take them all. */
-final class DeploySlots {
+public final class DeploySlots {
     private final List<String> users = new ArrayList<>();
     private final String work;
     private final int maxPerUser;
     private final int maxTotal;
 
     /** @param work a plural noun for the error message */
-    DeploySlots(String work, int maxPerUser, int maxTotal) {
+    public DeploySlots(String work, int maxPerUser, int maxTotal) {
         this.work = work;
         this.maxPerUser = maxPerUser;
         this.maxTotal = maxTotal;
     }
 
-    void run(String user, Runnable request) {
+    public void run(String user, Runnable request) {
         take(user);
         try {
             request.run();

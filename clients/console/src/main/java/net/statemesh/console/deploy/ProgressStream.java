@@ -9,16 +9,15 @@ import java.time.Duration;
 import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DeployListener;
-import net.statemesh.cli.deploy.DeployResult;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
 
 /**
- * Sends the progress of a rollout as lines of JSON. The response begins with the first line, so an earlier error keeps
+ * Sends the progress of a deploy or an operation as lines of JSON. The response begins with the first line, so an earlier error keeps
  * its HTTP status.
  */
-final class ProgressStream implements DeployListener {
+public final class ProgressStream implements DeployListener {
     /** Shorter than the idle timeouts of the router and of common proxies. */
     private static final Duration ALIVE_INTERVAL = Duration.ofSeconds(15);
 
@@ -31,11 +30,11 @@ final class ProgressStream implements DeployListener {
     }
 
     /** The server interrupts the calling thread if the client disconnects. */
-    static void serve(Exchange exchange, Function<DeployListener, DeployResult> rollout) {
+    public static void serve(Exchange exchange, Function<DeployListener, ObjectNode> work) {
         ProgressStream stream = new ProgressStream(exchange);
         Thread alive = Thread.ofVirtual().name("console-deploy-alive").start(stream::keepAlive);
         try {
-            stream.end(line("result").set("result", rollout.apply(stream).document()));
+            stream.end(line("result").set("result", work.apply(stream)));
         } catch (StateMeshException e) {
             stream.fail(e);
         } finally {
@@ -66,7 +65,7 @@ final class ProgressStream implements DeployListener {
                 send(line("alive"));
             }
         } catch (InterruptedException _) {
-            // The rollout has ended.
+            // The work has ended.
         }
     }
 

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Reads the fields of a JSON object. A null value is the same as an absent one. Errors never quote a value, which can
  * be a secret.
  */
-final class RequestFields {
+public final class RequestFields {
     private final JsonNode object;
     private final String prefix;
 
     /** @param prefix the object's place in the body, such as {@code volumes[0].} */
-    RequestFields(JsonNode object, String prefix, List<String> accepted) {
+    public RequestFields(JsonNode object, String prefix, List<String> accepted) {
         if (!object.isObject()) {
             throw invalid(
                     prefix.isEmpty() ? "The body" : "'" + prefix.replaceFirst("\\.$", "") + "'",
@@ -38,17 +38,17 @@ final class RequestFields {
         this.prefix = prefix;
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return object.hasNonNull(name);
     }
 
-    Optional<RequestFields> object(String name, List<String> accepted) {
+    public Optional<RequestFields> object(String name, List<String> accepted) {
         return has(name)
                 ? Optional.of(new RequestFields(object.get(name), prefix + name + ".", accepted))
                 : Optional.empty();
     }
 
-    String required(String name) {
+    public String required(String name) {
         String text = text(name);
         if (text == null) {
             throw ConsoleErrors.invalid(prefix + name, "a string");
@@ -56,33 +56,31 @@ final class RequestFields {
         return text;
     }
 
-    @Nullable
-    String text(String name) {
+    public @Nullable String text(String name) {
         return checked(name, JsonNode::isTextual, "a string").textValue();
     }
 
-    @Nullable
-    Integer number(String name) {
+    public @Nullable Integer number(String name) {
         JsonNode value = checked(name, JsonNode::isInt, "a whole number");
         return value.isInt() ? value.intValue() : null;
     }
 
-    boolean flag(String name) {
+    public boolean flag(String name) {
         return checked(name, JsonNode::isBoolean, "true or false").booleanValue();
     }
 
-    List<JsonNode> list(String name) {
+    public List<JsonNode> list(String name) {
         return checked(name, JsonNode::isArray, "a list").valueStream().toList();
     }
 
-    List<String> texts(String name) {
+    public List<String> texts(String name) {
         return checked(name, value -> value.isArray() && hasOnlyTexts(value), "a list of strings")
                 .valueStream()
                 .map(JsonNode::textValue)
                 .toList();
     }
 
-    Map<String, String> textsByName(String name) {
+    public Map<String, String> textsByName(String name) {
         Map<String, String> texts = new LinkedHashMap<>();
         checked(name, value -> value.isObject() && hasOnlyTexts(value), "an object whose values are strings")
                 .forEachEntry((key, value) -> texts.put(key, value.textValue()));
