@@ -4,6 +4,7 @@ package net.statemesh.cli.apps;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.cli.Environment;
 import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.client.ApiClient;
@@ -26,11 +27,16 @@ public record AttachedCommand(Environment environment, ApiClient api, String pro
         }
     }
 
+    /** Passes input on as it arrives. If the server cannot end a command's input, piped input is read first. */
     public int withStandardInput(List<String> command) throws IOException {
-        if (!environment.inIsTerminal()) {
+        Optional<RemoteCommand> streaming = environment.inIsTerminal()
+                ? Optional.of(start(command, true, false))
+                : RemoteCommand.startWithClosableInput(
+                        api, call(command, true, false), environment.out(), environment.err());
+        if (streaming.isEmpty()) {
             return withInput(command, environment.in());
         }
-        try (RemoteCommand remote = start(command, true, false)) {
+        try (RemoteCommand remote = streaming.get()) {
             return exitCode(remote, environment.in());
         }
     }
@@ -45,9 +51,11 @@ public record AttachedCommand(Environment environment, ApiClient api, String pro
     }
 
     private RemoteCommand start(List<String> command, boolean input, boolean terminal) {
-        RemoteCommand.Call call =
-                new RemoteCommand.Call(project, target.pod(), target.container(), command, input, terminal);
-        return RemoteCommand.start(api, call, environment.out(), environment.err());
+        return RemoteCommand.start(api, call(command, input, terminal), environment.out(), environment.err());
+    }
+
+    private RemoteCommand.Call call(List<String> command, boolean input, boolean terminal) {
+        return new RemoteCommand.Call(project, target.pod(), target.container(), command, input, terminal);
     }
 
     private static int exitCode(RemoteCommand remote, InputStream input) {

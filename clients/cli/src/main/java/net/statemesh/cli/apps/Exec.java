@@ -16,10 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code apps exec} runs a command in a replica and exits with its exit code. With {@code -i}, piped input is read to
- * its end first, and the container needs {@code sh} and {@code head}.
- */
+/** {@code apps exec} runs a command in a replica and exits with its exit code. */
 @Command(mixinStandardHelpOptions = true)
 public final class Exec implements Callable<Integer> {
     private final Session session;

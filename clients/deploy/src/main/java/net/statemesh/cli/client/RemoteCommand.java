@@ -75,10 +75,33 @@ public final class RemoteCommand implements AutoCloseable {
 
     /** Starts the command and copies its output to {@code out} and {@code err}. */
     public static RemoteCommand start(ApiClient api, Call call, OutputStream out, OutputStream err) {
+        return connect(api, call, out, err, V4);
+    }
+
+    /**
+     * Like {@link #start}, but only if the server can pass on the end of the input. Otherwise nothing runs, and the
+     * result is empty.
+     */
+    public static Optional<RemoteCommand> startWithClosableInput(
+            ApiClient api, Call call, OutputStream out, OutputStream err) {
+        try {
+            return Optional.of(connect(api, call, out, err));
+        } catch (StateMeshException e) {
+            if (e.code().equals(ClientErrors.FORBIDDEN)) { // The status of a refused subprotocol.
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static RemoteCommand connect(
+            ApiClient api, Call call, OutputStream out, OutputStream err, String... lesserProtocols) {
         Receiver receiver = new Receiver(out, err);
         URI address = URI.create(api.base().replaceFirst("^http", "ws") + call.path());
-        WebSocket.Builder builder =
-                api.http().newWebSocketBuilder().subprotocols(V5, V4).connectTimeout(CONNECT_TIMEOUT);
+        WebSocket.Builder builder = api.http()
+                .newWebSocketBuilder()
+                .subprotocols(V5, lesserProtocols)
+                .connectTimeout(CONNECT_TIMEOUT);
         if (api.who().token() != null) {
             builder.header("Authorization", "Bearer " + api.who().token());
         }
