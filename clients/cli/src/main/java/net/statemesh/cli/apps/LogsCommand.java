@@ -117,11 +117,19 @@ public final class LogsCommand implements Callable<Integer> {
                 session.console().progress("(" + source.label() + ": " + e.sentence() + ")");
             }
         }
-        if (lines.isEmpty()) {
-            session.console().progress("No log lines yet.");
+        List<Logs.Line> matching = lines.stream()
+                .filter(line -> pattern.matcher(line.text()).find())
+                .sorted(Comparator.comparing(Logs.Line::at))
+                .toList();
+        matching.forEach(this::print);
+        if (matching.isEmpty()) {
+            boolean hasRestarted = sources.stream().anyMatch(source -> source.restarts() > 0);
+            session.console()
+                    .progress((grep.isEmpty() && since == null
+                                    ? "The replicas' logs are empty."
+                                    : "No log line matches.")
+                            + (hasRestarted && !previous ? " --previous shows the log before the last restart." : ""));
         }
-        lines.sort(Comparator.comparing(Logs.Line::at));
-        lines.stream().filter(line -> pattern.matcher(line.text()).find()).forEach(this::print);
     }
 
     private void followAll(Applications applications, ApplicationView application, Logs logs, Pattern pattern) {

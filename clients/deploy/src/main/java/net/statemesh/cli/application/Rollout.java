@@ -171,6 +171,9 @@ public final class Rollout {
                         : "no replica is serving; the application is kept so that you can inspect it");
         List<String> next =
                 new ArrayList<>(List.of("statemesh apps explain " + name, "fix the cause and deploy again"));
+        if (failed.reason().equals(Reason.CRASH_LOOPING)) {
+            next.addFirst("statemesh apps logs " + name + " --previous");
+        }
         if (status.readyReplicas() == 0) {
             next.add("statemesh apps delete " + name);
         }

@@ -70,16 +70,18 @@ public final class ReleaseActions {
     }
 
     /**
-     * Adds the failed replica's log before a rollback deletes it, since a running container has no termination message.
+     * Saves the end of the failed replica's log before a rollback deletes it. A termination message has only the last
+     * 2 KiB, and a running container has none.
      */
     private ReleaseStatus withLogLines(Release release, ReleaseStatus status) {
         ReleaseFailure failure = status.failure();
-        if (failure == null
-                || failure.rolledBackTo() == null
-                || !failure.logLines().isEmpty()) {
+        if (failure == null || failure.rolledBackTo() == null) {
             return status;
         }
-        List<String> lines = lastLogLines.of(release.getMetadata().getNamespace(), failure.replica());
+        List<String> lines = lastLogLines.of(release.getMetadata().getNamespace(), failure);
+        if (lines.isEmpty()) {
+            return status;
+        }
         return new ReleaseStatus(
                 status.state(),
                 status.readyReplicas(),

@@ -129,7 +129,7 @@ public final class Diagnosis {
         }
         boolean wasStopped = pod.getMetadata().getDeletionTimestamp() != null
                 && status.getState().getTerminated() != null;
-        return wasStopped ? Optional.empty() : Optional.of(crash(pod, status, last));
+        return wasStopped ? Optional.empty() : Optional.of(crash(status, last));
     }
 
     /** Only an init container may exit, and only with code 0. */
@@ -138,21 +138,13 @@ public final class Diagnosis {
         return !init || exitCode(terminated) != 0;
     }
 
-    private static Trouble crash(Pod pod, ContainerStatus status, ContainerStateTerminated last) {
+    private static Trouble crash(ContainerStatus status, ContainerStateTerminated last) {
         boolean outOfMemory = OOM_KILLED.equals(last.getReason());
         String message = "container '" + status.getName() + "' "
                 + (outOfMemory ? "exceeded its memory limit and was killed" : "exited with code " + exitCode(last))
-                + lastLines(last.getMessage())
-                + "; see its output with: apps logs " + Objects.requireNonNullElse(owner(pod), "NAME") + " --previous";
+                + lastLines(last.getMessage());
         return new Trouble(
                 outOfMemory ? Reason.OUT_OF_MEMORY : Reason.CRASH_LOOPING, message, true, LastWords.lines(last));
-    }
-
-    private static @Nullable String owner(Pod pod) {
-        return pod.getMetadata().getOwnerReferences().stream()
-                .findFirst()
-                .map(reference -> reference.getName())
-                .orElse(null);
     }
 
     /** Formats the termination message, which falls back to the tail of the log. */

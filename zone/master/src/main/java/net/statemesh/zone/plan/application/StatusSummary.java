@@ -150,11 +150,20 @@ final class StatusSummary {
             return false; // The autoscaler is scaling up.
         }
 
-        return (before.phase() == Phase.SERVING || before.phase() == Phase.DEGRADED)
+        return (before.phase() == Phase.SERVING || before.phase() == Phase.DEGRADED || isRecovering())
                 && Objects.equals(
                         before.observedGeneration(),
                         seen.application().getMetadata().getGeneration())
                 && revision.equals(before.revision());
+    }
+
+    /** A replica that crashes alternates between failing and starting. */
+    private boolean isRecovering() {
+        return before.phase() == Phase.FAILED
+                && new ReleaseHistory(seen.releases())
+                        .current(seen.application())
+                        .filter(ReleaseHistory::served)
+                        .isPresent();
     }
 
     /**

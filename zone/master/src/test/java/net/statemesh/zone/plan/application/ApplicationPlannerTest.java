@@ -83,13 +83,23 @@ class ApplicationPlannerTest {
         assertThat(plan.status().phase()).isEqualTo(Phase.FAILED);
         assertThat(serving(plan).reason()).isEqualTo(Reason.CRASH_LOOPING);
         assertThat(serving(plan).message())
-                .contains(
-                        "0 of 3 replicas are ready",
-                        "3 replicas",
-                        "code 7",
-                        "no database",
-                        "apps logs shop --previous");
+                .contains("0 of 3 replicas are ready", "3 replicas", "code 7", "no database");
         assertThat(plan.status().replicaStatuses().getFirst().restarts()).isEqualTo(3);
+    }
+
+    @Test
+    void releaseThatHasServedIsNotDeployingBetweenItsCrashes() {
+        zone.step();
+        zone.allReady();
+        zone.step();
+        for (int i = 0; i < 3; i++) {
+            zone.crashed(i, 7, "Error", "");
+        }
+        assertThat(zone.step().status().phase()).isEqualTo(Phase.FAILED);
+        for (int i = 0; i < 3; i++) {
+            zone.running(i, zone.now);
+        }
+        assertThat(zone.step().status().phase()).isEqualTo(Phase.DEGRADED);
     }
 
     @Test
