@@ -80,6 +80,15 @@ class EndToEndTest extends EndToEndFixture {
     }
 
     @Test
+    void deployingAFailedSpecAgainStartsANewAttempt() {
+        run("deploy", "again", "--image", "crash:1");
+        assertThat(stored("again").restartNonce()).isNullOrEmpty();
+
+        assertThat(run("deploy", "again", "--image", "crash:1").err()).contains("starts again", "again --previous");
+        assertThat(stored("again").restartNonce()).isNotEmpty();
+    }
+
+    @Test
     void crashAtOnceFailsWithTheCause() {
         Run run = run("apps", "deploy", "crasher", "--image", "crash:1", "--port", "8080");
         assertThat(run.code()).isEqualTo(2);

@@ -3,6 +3,7 @@ package net.statemesh.cli.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -314,12 +315,16 @@ final class Deployment {
                 .withObject("/metadata")
                 .remove(List.of("resourceVersion", "uid")); // They apply to this attempt only.
         Authorship.unsign(ready.manifest());
-        ApplicationView view = ApplicationView.of(written);
+        ApplicationView view = ApplicationView.of(retriedIfFailed(ready, written));
         if (mode.waits() && !mode.dryRun()) {
             long started = System.nanoTime();
             Phase wanted = view.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING;
             view = new Rollout(applications, listener)
-                    .await(ready.name(), written.at("/metadata/generation").asLong(), wanted, mode.timeout());
+                    .await(
+                            ready.name(),
+                            view.object().at("/metadata/generation").asLong(),
+                            wanted,
+                            mode.timeout());
             context.awaitUrl(view, mode.timeout());
             imageVolumes.ofReplicas(view);
             String seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - started) / 1e9);
@@ -328,6 +333,20 @@ final class Deployment {
         }
         return new ApplicationResult(
                 view, plan(ready, written), ready.manifest(), null, cost.hourlyMicros(resultingSpec(ready, written)));
+    }
+
+    /** The cause of a failure can lie outside the spec, so deploying the same spec again starts a new attempt. */
+    private JsonNode retriedIfFailed(Ready ready, JsonNode written) {
+        if (mode.dryRun()
+                || Statuses.status(written).phase() != Phase.FAILED
+                || plan(ready, written).kind() != Plan.Kind.UNCHANGED) {
+            return written;
+        }
+        listener.progress("    its last attempt has failed, so it starts again");
+        ObjectNode patch = Json.object();
+        patch.putObject("spec").put("restartNonce", Instant.now().toString());
+        Authorship.sign(patch, applications.api());
+        return applications.api().mergePatch(ApiPaths.application(applications.project(), ready.name()), patch);
     }
 
     private Optional<JsonNode> existing(String name) {
