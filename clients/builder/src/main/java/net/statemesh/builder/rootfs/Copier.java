@@ -32,13 +32,15 @@ public record Copier(
     /**
      * The names in {@code source} that match a pattern with {@code *}, {@code ?} and {@code [a-z]}. Throws if a plain
      * name does not exist.
+     *
+     * @param place describes the source in that error
      */
-    public static List<String> matches(RootFolder source, String pattern) throws IOException {
+    public static List<String> matches(RootFolder source, String place, String pattern) throws IOException {
         if (Files.exists(source.resolve(pattern))) {
             return List.of(pattern);
         }
         if (!pattern.matches("(?s).*[*?\\[].*")) {
-            throw new IOException("'" + pattern + "' does not exist, or an ignore file excludes it");
+            throw new IOException("'" + pattern + "' does not exist in " + place);
         }
         List<String> found = List.of("");
         for (String part : pattern.split("/+", 0)) {

@@ -71,7 +71,10 @@ final class CopyStep {
                 download(origin);
             } else {
                 RootFolder source = sources.named(words.flag("from").orElse(""));
-                List<String> names = Copier.matches(source, origin);
+                String place = words.flag("from")
+                        .map(from -> "'" + from + "'")
+                        .orElse("the build context, which is the deployed folder without its ignored files");
+                List<String> names = Copier.matches(source, place, origin);
                 for (String name : names) {
                     Path file = source.resolve(name);
                     if (!(isAdd && Files.isRegularFile(file) && Unpacker.archive(file, copier, destination))) {

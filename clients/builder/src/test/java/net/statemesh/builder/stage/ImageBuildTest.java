@@ -93,7 +93,7 @@ class ImageBuildTest {
                 .containsEntry("/lib", "-> /image/lib");
         for (String source : List.of("out", "../outside", folder + "/outside")) {
             assertThatThrownBy(() -> build("FROM scratch\nCOPY " + source + " /stolen", Map.of()))
-                    .hasMessageContaining("does not exist");
+                    .hasMessageContaining("does not exist in the build context");
         }
     }
 

@@ -26,7 +26,8 @@ import net.statemesh.machine.OperatingSystem;
 
 /**
  * The builder of a program on the user's own machine. With {@code AUTO}, it builds there if that is Linux with the
- * required programs, and otherwise in the zone. A failed local build is not repeated in the zone.
+ * required programs, and otherwise in the zone. So does a build from one of the zone's images, which buildah cannot
+ * pull. A failed local build is not repeated in the zone.
  */
 public record ClientBuilder(ZoneRegistry registry, Environment environment, Place place, SourceBuilder zone)
         implements SourceBuilder {
@@ -63,6 +64,9 @@ public record ClientBuilder(ZoneRegistry registry, Environment environment, Plac
                 return zone.build(request.from(folder), listener);
             }
             FolderBuild build = new FolderBuild(folder, request);
+            if (place == Place.AUTO && build.usesImagesOf(registry.name())) {
+                return zone.build(request.from(folder), listener);
+            }
             Optional<StateMeshException> missing =
                     place == Place.AUTO ? missingProgram(build.plan()) : Optional.empty();
             return missing.isPresent()

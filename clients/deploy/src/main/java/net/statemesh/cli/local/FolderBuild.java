@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.DeployListener;
@@ -61,6 +62,12 @@ public final class FolderBuild {
 
     BuildPlan plan() {
         return plan;
+    }
+
+    /** Whether the Dockerfile or a build variable names an image in this registry. */
+    boolean usesImagesOf(String registry) {
+        return Stream.concat(Stream.of(dockerfile), settings.arguments().values().stream())
+                .anyMatch(text -> text.contains(registry + "/"));
     }
 
     SourceFolder files() {

@@ -66,6 +66,12 @@ public record GitCheckout(Path folder, String commit, String subject) {
             fetched = git.attempt("fetch", "--quiet", "origin", commit ? "+refs/*:refs/all/*" : ref);
             wanted = commit ? ref : wanted;
         }
+        if (fetched.errors().contains("terminal prompts disabled")) {
+            throw new StateMeshException(
+                    SourceErrors.GIT,
+                    "'" + address + "' is private or does not exist, and no token was given.",
+                    "check the address, and give a token that can read the repository");
+        }
         git.outputOf(fetched, failed, next);
         String commit = git.run(failed, next, "rev-parse", "--verify", wanted + "^{commit}");
         git.run(failed, next, withPlainLineEnds("checkout", "--quiet", "--detach", commit));

@@ -107,6 +107,7 @@ class GitSourcesTest {
                     .content()
                     .contains("127.0.0.1")
                     .doesNotContain("hush");
+            assertThatThrownBy(() -> fetch("http://" + rest.substring(1))).hasMessageContaining("no token was given");
             for (String wrong : List.of("me:hush", "hush")) {
                 assertThatThrownBy(() -> fetch("http://" + wrong + rest))
                         .isInstanceOfSatisfying(
