@@ -124,18 +124,20 @@ final class BuildFlags {
 
     /** Creates a deployer. {@code planIsResult} sends the build plan to standard output. */
     Deployer deployer(Session zone, ApiClient api, String project, boolean planIsResult) {
-        List<RegistryLogin> logins = logins(zone);
-        SourceBuilder builder = new ClientBuilder(
-                new ZoneRegistry(api),
-                zone.environment(),
-                place,
-                new ZoneBuilder(api, BuildSize.of(cpu, memory), logins));
         return new Deployer(
                 api,
                 project,
-                builder,
+                builder(zone, api),
                 Optional.of(zone.firstAnswer()),
                 new ConsoleListener(zone.console(), planIsResult));
+    }
+
+    SourceBuilder builder(Session zone, ApiClient api) {
+        return new ClientBuilder(
+                new ZoneRegistry(api),
+                zone.environment(),
+                place,
+                new ZoneBuilder(api, BuildSize.of(cpu, memory), logins(zone)));
     }
 
     List<RegistryLogin> logins(Session session) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.source.BuildMethod;
-import net.statemesh.api.source.SourceSettings;
 import net.statemesh.api.source.SourceSpec;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectVerb;
@@ -18,15 +17,17 @@ import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.application.Sources;
+import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.build.zone.ZoneBuilder;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.deploy.AppSettings;
 import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.deploy.SourceChange;
+import net.statemesh.cli.deploy.SourceRequests;
 import net.statemesh.cli.local.ClientBuilder;
+import net.statemesh.cli.source.SourceErrors;
 import net.statemesh.cli.source.git.GitAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -56,21 +57,17 @@ final class ConnectSource extends ProjectVerb {
     @Option(
             names = "--trigger",
             paramLabel = "KIND",
-            description =
-                    "How the zone learns of a push: webhook, poll or none (default: webhook, unless it polls already).")
+            description = "How the zone learns of a push: webhook, poll or none (default: as before, or webhook).")
     private SourceSpec.@Nullable Trigger trigger;
-
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "Port that the application listens on. It gets a public URL.")
-    private @Nullable Integer port;
 
     @Option(names = "--no-build", description = "Only connect, and build with the next push.")
     private boolean noBuild;
 
     @Option(names = "--no-wait", description = "Return once the build is queued.")
     private boolean noWait;
+
+    @Mixin
+    private final SourceFlags application = new SourceFlags();
 
     @Mixin
     private final BuildFlags build = new BuildFlags();
@@ -97,35 +94,53 @@ final class ConnectSource extends ProjectVerb {
                         name,
                         new BuildSource.Git(address),
                         settings,
-                        AppSettings.builder().port(port).build()));
-        Optional<SourceSpec> before = sources.find(name).map(Sources::spec);
+                        SourceRequests.settings(api, project, application.settings(), Map.of())
+                                .build()));
+        if (!build.isEmpty()) {
+            checkAgainstRepository(api, new BuildRequest(project, name, new BuildSource.Git(address), settings, null));
+        }
+        Optional<JsonNode> before = sources.find(name);
         GivenSecrets secrets = new GivenSecrets(applications, name);
         List<String> pullSecrets = RegistryLogin.place(build.logins(session), secrets);
         secrets.write();
-        boolean hasSettings =
-                port != null || (!exists && before.map(SourceSpec::settings).isEmpty());
+        boolean hasSettings = !application.isEmpty()
+                || (!exists
+                        && before.map(Sources::spec).map(SourceSpec::settings).isEmpty());
         JsonNode source = new SourceChange(
                         address,
-                        trigger != null
-                                ? trigger
-                                : before.map(SourceSpec::trigger)
-                                        .filter(SourceSpec.Trigger.POLL::equals)
-                                        .orElse(SourceSpec.Trigger.WEBHOOK),
+                        trigger != null ? trigger : earlierTrigger(before),
                         method.equals(BuildMethod.DETECTED) ? null : method,
                         settings.arguments().isEmpty() ? null : settings.arguments(),
                         pullSecrets,
-                        hasSettings
-                                ? new SourceSettings(
-                                        port, null, null, null, Map.of(), null, List.of(), List.of(), List.of())
-                                : null,
+                        hasSettings ? application.settings() : null,
                         Map.of())
                 .write(applications, name);
         source = ConfirmSource.resume(sources, source);
         ShowSource.print(sources, source, true, output, session.console());
         if (!noBuild) {
-            StartBuild.run(new Builds(api, project), source, port != null || !exists, noWait, session.console());
+            StartBuild.run(
+                    new Builds(api, project), source, !application.isEmpty() || !exists, noWait, session.console());
         }
         return 0;
+    }
+
+    /** A Source that {@code deploy} has created names no trigger. */
+    private static SourceSpec.Trigger earlierTrigger(Optional<JsonNode> source) {
+        return source.filter(found -> found.path("spec").has("trigger"))
+                .map(found -> Sources.spec(found).trigger())
+                .orElse(SourceSpec.Trigger.WEBHOOK);
+    }
+
+    /** Refuses build settings that do not fit the repository's files. The zone's build checks them in any case. */
+    private void checkAgainstRepository(ApiClient api, BuildRequest request) {
+        try {
+            build.builder(session, api).preview(request, DeployListener.SILENT);
+        } catch (StateMeshException e) {
+            // Only the zone may be able to reach the repository.
+            if (!e.code().equals(SourceErrors.GIT)) {
+                throw e;
+            }
+        }
     }
 
     private void checkFlags(boolean exists) {
@@ -135,11 +150,11 @@ final class ConnectSource extends ProjectVerb {
                     "--builder is 'local', but the zone builds a connected repository.",
                     "statemesh deploy " + name + " --git URL --builder local");
         }
-        if (exists && noBuild && port != null) {
+        if (exists && noBuild && !application.isEmpty()) {
             throw new StateMeshException(
                     CliErrors.USAGE,
-                    "With --no-build, --port cannot change an existing application.",
-                    "statemesh deploy " + name + " --port " + port);
+                    "With --no-build, the settings of an existing application cannot change.",
+                    "pass them to: statemesh deploy " + name);
         }
     }
 

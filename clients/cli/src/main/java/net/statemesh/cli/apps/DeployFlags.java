@@ -11,6 +11,7 @@ import net.statemesh.cli.buckets.BucketBinding;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.deploy.AppSettings;
 import net.statemesh.cli.deploy.DatabaseBinding;
+import net.statemesh.cli.deploy.SpecEdit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -107,6 +108,7 @@ final class DeployFlags {
                 .secretEnv(fileVariables)
                 .unsetEnv(unsetEnv)
                 .pullSecrets(pullSecrets)
+                .edit(SpecEdit.releaseCommand(tasks.releaseCommand))
                 .edit((spec, secrets) -> {
                     ApplicationSpecBuilder changed = spec.toBuilder();
                     placement.change(Optional.of(spec), changed);

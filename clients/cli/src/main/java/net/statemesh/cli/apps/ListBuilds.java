@@ -4,6 +4,7 @@ package net.statemesh.cli.apps;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import net.statemesh.api.source.BuildStatus;
 import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.Builds;
@@ -36,7 +37,7 @@ final class ListBuilds extends ProjectVerb {
                 Column.of("TRIGGER", build -> Words.of(Builds.spec(build).trigger())),
                 Column.of("COMMIT", build -> shortCommit(fetchedOrAnnounced(build, "commit", "commit"))),
                 Column.of("AGE", build -> Ages.ofObject(build, now)),
-                Column.of("MESSAGE", build -> fetchedOrAnnounced(build, "commitMessage", "message")),
+                Column.of("MESSAGE", ListBuilds::message),
                 Column.wide(
                         "REASON",
                         build -> PlanText.printable(Builds.status(build).message())));
@@ -47,6 +48,13 @@ final class ListBuilds extends ProjectVerb {
                         session.console(),
                         "No builds. Next: statemesh git connect NAME URL");
         return 0;
+    }
+
+    private static String message(JsonNode build) {
+        BuildStatus status = Builds.status(build);
+        return status.phase() == BuildStatus.Phase.FAILED
+                ? PlanText.printable(status.message())
+                : fetchedOrAnnounced(build, "commitMessage", "message");
     }
 
     static String shortCommit(String commit) {

@@ -52,9 +52,6 @@ final class TaskFlags {
     }
 
     void change(List<Schedule> before, ApplicationSpecBuilder spec) {
-        if (releaseCommand != null) {
-            spec.releaseCommand(releaseCommand.isBlank() ? null : task(releaseCommand, Task.DEFAULT_TIMEOUT_SECONDS));
-        }
         if (timeZone != null && schedules.isEmpty()) {
             throw usage("--time-zone is '" + timeZone + "', but no --schedule is given with it.");
         }

@@ -10,16 +10,19 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.application.EnvVariable;
-import net.statemesh.api.source.SourceSettings;
-import net.statemesh.cli.application.Applications;
+import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.DeployToken;
-import net.statemesh.cli.deploy.SourceChange;
-import net.statemesh.cli.source.git.GitAddress;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class CredentialVariablesTest extends EndToEndFixture {
+class CredentialVariablesTest extends SourcesFixture {
+    @BeforeAll
+    static void nameARegistry() {
+        useRegistry("127.0.0.1:1");
+    }
+
     @Test
     void credentialsGoIntoASecretAndOtherVariablesDoNot() {
         String[] deploy = ("deploy shop --image ok:1 -o json -e MODE=fast -e PASSKEY_HOST=$(INGRESS_DOMAIN)"
@@ -65,20 +68,10 @@ class CredentialVariablesTest extends EndToEndFixture {
 
     @Test
     void aConnectedRepositoryKeepsThemInItsSecret() {
-        SourceSettings settings = new SourceSettings(
-                null,
-                null,
-                null,
-                null,
-                Map.of("MODE", "fast", "API_KEY", "hush"),
-                null,
-                List.of(),
-                List.of(),
-                List.of());
-        GitAddress address = GitAddress.parse("https://git.example.com/notes");
+        succeed("git connect notes https://git.example.com/notes --no-build -e MODE=fast -e API_KEY=hush"
+                .split(" ", -1));
         try (ApiClient api = api()) {
-            JsonNode source = new SourceChange(address, null, null, null, List.of(), settings, Map.of())
-                    .write(new Applications(api, "default"), "notes");
+            JsonNode source = new Sources(api, "default").require("notes");
 
             assertThat(source.toString()).contains("fast").doesNotContain("hush");
             assertThat(entry(source.at("/spec/settings/envSecret").asText(), "API_KEY"))

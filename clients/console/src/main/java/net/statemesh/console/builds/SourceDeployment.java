@@ -44,6 +44,7 @@ import net.statemesh.cli.deploy.ApplicationResult;
 import net.statemesh.cli.deploy.DeployOptions;
 import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.deploy.SourceRequests;
 import net.statemesh.cli.deploy.WriteGuard;
 import net.statemesh.cli.source.git.GitAddress;
 import net.statemesh.console.http.Json;

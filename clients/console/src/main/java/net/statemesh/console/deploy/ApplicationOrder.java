@@ -30,8 +30,8 @@ import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.DeployResult;
 import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.deploy.SourceChange;
+import net.statemesh.cli.deploy.SourceRequests;
 import net.statemesh.cli.source.git.GitAddress;
-import net.statemesh.console.builds.SourceRequests;
 import net.statemesh.console.zone.Changes;
 import org.jspecify.annotations.Nullable;
 

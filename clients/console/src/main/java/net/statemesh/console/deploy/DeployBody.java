@@ -187,7 +187,8 @@ final class DeployBody {
                 IntStream.range(0, volumes.size())
                         .mapToObj(index -> volume(volumes.get(index), "volumes[" + index + "]."))
                         .toList(),
-                fields.texts("databases"));
+                fields.texts("databases"),
+                null);
     }
 
     private static Mounts.Volume volume(JsonNode object, String prefix) {

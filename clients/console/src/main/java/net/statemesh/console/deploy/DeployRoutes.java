@@ -108,7 +108,8 @@ public final class DeployRoutes {
 
     private static void deploy(Exchange exchange, ApiClient api, String project) {
         DeployBody.Order order = DeployBody.parse(exchange.json());
-        ProgressStream.serve(exchange, listener -> order.deploy(api, project, listener).document());
+        ProgressStream.serve(
+                exchange, listener -> order.deploy(api, project, listener).document());
     }
 
     private static void rollback(Exchange exchange, ApiClient api, String project) {
@@ -118,7 +119,8 @@ public final class DeployRoutes {
         ProgressStream.serve(
                 exchange,
                 listener -> Deployer.inServer(api, project, listener)
-                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT).document());
+                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT)
+                        .document());
     }
 
     private static void delete(Exchange exchange, ApiClient api, String project, String name) {

@@ -77,7 +77,7 @@ class BuildRunnerTest {
                         Map.of("KEY", KEY),
                         List.of(),
                         new SourceSettings(
-                                null, 0, null, null, Map.of("A", "1"), null, List.of(), List.of(), List.of()),
+                                null, 0, null, null, Map.of("A", "1"), null, List.of(), List.of(), List.of(), null),
                         Map.of("B", "runtime-secret"))
                 .write(applications, "shop");
     }

@@ -11,6 +11,8 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Mounts;
+import net.statemesh.api.application.Task;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change to an application's spec. It also runs for a plan and again after a conflict, so it must not write anything.
@@ -43,6 +45,20 @@ public interface SpecEdit {
             containers.set(0, change.apply(containers.getFirst()));
             return spec.toBuilder().containers(containers).build();
         };
+    }
+
+    /** Sets the line that the image's {@code sh} runs before each release. A blank line removes it, and null keeps it. */
+    static SpecEdit releaseCommand(@Nullable String line) {
+        return (spec, _) -> line == null
+                ? spec
+                : spec.toBuilder()
+                        .releaseCommand(
+                                line.isBlank()
+                                        ? null
+                                        : new Task(
+                                                List.of("sh", "-c", SpecChange.asTyped(line)),
+                                                Task.DEFAULT_TIMEOUT_SECONDS))
+                        .build();
     }
 
     /** Mounts volumes, in place of those at the same paths. */

@@ -47,9 +47,12 @@ public record SourceSettings(
         @JsonPropertyDescription("The volumes to mount.") List<Mounts.Volume> volumes,
 
         @Size(max = 16) @JsonPropertyDescription("The databases to connect, each as NAME or NAME:VARIABLE.")
-        List<String> databases) {
+        List<String> databases,
+
+        @Size(max = 4096) @JsonPropertyDescription("The shell command that runs before each release starts.") @Nullable
+        String releaseCommand) {
     public static final SourceSettings DEFAULT =
-            new SourceSettings(null, null, null, null, Map.of(), null, List.of(), List.of(), List.of());
+            new SourceSettings(null, null, null, null, Map.of(), null, List.of(), List.of(), List.of(), null);
 
     public SourceSettings { // The order of variables shows in the Application.
         env = Collections.unmodifiableMap(new LinkedHashMap<>(Absent.or(env, Map.of())));

@@ -137,6 +137,11 @@ spec:
                     maximum: 65535.0
                     minimum: 1.0
                     type: "integer"
+                  releaseCommand:
+                    description: "The shell command that runs before each release\
+                      \ starts."
+                    maxLength: 4096
+                    type: "string"
                   replicas:
                     description: "The number of replicas."
                     maximum: 2.147483647E9

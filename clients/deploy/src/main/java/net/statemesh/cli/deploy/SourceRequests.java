@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.console.builds;
+package net.statemesh.cli.deploy;
 
 import java.util.Locale;
 import java.util.Map;
@@ -7,9 +7,6 @@ import net.statemesh.api.source.BuildMethod;
 import net.statemesh.api.source.SourceSettings;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.deploy.AppSettings;
-import net.statemesh.cli.deploy.DatabaseBinding;
-import net.statemesh.cli.deploy.SpecEdit;
 import net.statemesh.cli.source.SourceKind;
 
 /** Turns what a Source stores into the types of the deploy library. */
@@ -26,6 +23,7 @@ public final class SourceRequests {
                 .env(settings.env())
                 .secretEnv(secretEnv)
                 .unsetEnv(settings.unsetEnv())
+                .edit(SpecEdit.releaseCommand(settings.releaseCommand()))
                 .edit(SpecEdit.volumes(settings.volumes()))
                 .edit(new DatabaseBinding(api, project, settings.databases()));
     }
