@@ -11,10 +11,13 @@ type Step<R> =
   | { type: "result"; result: R }
   | { type: "error"; error: unknown };
 
-
-
 /** Posts a request whose response is a stream of steps. There is no result if the connection ends early. */
-export async function followSteps<R>(path: string, body: object, progress: (line: string) => void, signal?: AbortSignal): Promise<R | undefined> {
+export async function followSteps<R>(
+  path: string,
+  body: object,
+  progress: (line: string) => void,
+  signal?: AbortSignal,
+): Promise<R | undefined> {
   let result: R | undefined;
   const response = await send("POST", path, body, signal);
   await readLines(response, (lines) => {

@@ -35,6 +35,7 @@ export interface Failure {
   message: string;
   logLines?: string[];
   rolledBackTo?: number;
+  time?: string;
 }
 
 export interface Replica {

@@ -55,7 +55,7 @@ const SENTENCES: [RegExp, string][] = [
   [/^(?:patch|update) builds\/status (.+)/, "Recorded the progress of the build $1"],
   [/^(?:patch|update) sources\/status (.+)/, "Recorded the state of the repository of $1"],
   [/^(?:patch|update) \w+\/scale (.+)/, "Scaled $1"],
-  [/^update billing\/wallet none$/, "Unlinked the wallet"],
+  [/^update billing\/wallet none(,.*)?$/, "Unlinked the wallet$1"],
   [/^update billing\/wallet (.+)/, "Linked the wallet $1"],
   [/^update billing\/limit none$/, "Removed the spend limit"],
   [/^update billing\/limit \$?(.+)/, "Set the spend limit to $$$1"],
@@ -72,4 +72,33 @@ export function auditSentence({ verb, resource, name }: { verb: string; resource
   const noun = Object.keys(NOUNS).includes(resource) ? NOUNS[resource] : resource;
   if (verb === "deletecollection") return `Deleted several ${noun === resource ? noun : `${noun}s`}`;
   return `${VERBS[verb] ?? verb} ${name ? `the ${noun} ${name}` : `a new ${noun}`}`;
+}
+
+export interface AuditEntry {
+  time: string;
+  user: string;
+  verb: string;
+  resource: string;
+  name: string;
+}
+
+/** Creating a token or an application takes several requests within this time. */
+const STEP_MILLIS = 5000;
+
+function isStepOf(first: AuditEntry, entry: AuditEntry): boolean {
+  if (first.verb !== "create" || entry.user !== first.user || Date.parse(entry.time) - Date.parse(first.time) > STEP_MILLIS) return false;
+  if (entry.verb === "patch") return entry.resource === first.resource && entry.name === first.name;
+  const isToken = first.resource === "serviceaccounts" && first.name.startsWith("deploy-token-");
+  return isToken && entry.verb === "create" && entry.resource !== first.resource && entry.name.startsWith(first.name);
+}
+
+/** Puts the requests that complete a creation below it. The entries and the result are newest first. */
+export function withSteps(entries: AuditEntry[]): (AuditEntry & { steps: AuditEntry[] })[] {
+  const rows: (AuditEntry & { steps: AuditEntry[] })[] = [];
+  for (const entry of entries.toReversed()) {
+    const last = rows.at(-1);
+    if (last && isStepOf(last, entry)) last.steps.push(entry);
+    else rows.push({ ...entry, steps: [] });
+  }
+  return rows.reverse();
 }

@@ -35,3 +35,11 @@ export function problemFrom(body: unknown, status: number): Problem {
 /** Wallets throw plain objects, so this accepts anything. */
 export const asProblem = (thrown: unknown) =>
   thrown instanceof Problem ? thrown : new Problem(String((thrown as Error | undefined)?.message ?? thrown));
+
+/** Returns the name of something that the user adds. Throws if it would replace another one. */
+export function unusedName(noun: string, name: string | undefined, existing: { name: string }[] = []): string {
+  if (existing.some((each) => each.name === name)) {
+    throw new Problem(`The ${noun} ${name} already exists.`, { next: ["choose another name, or edit the existing one"] });
+  }
+  return name ?? "";
+}

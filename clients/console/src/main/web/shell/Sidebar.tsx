@@ -9,7 +9,7 @@ import { Select } from "../ui/fields";
 import { useStore } from "../ui/hooks";
 import { Icon, type IconName } from "../ui/Icon";
 import { go, route } from "./location";
-import { scopeOf, titleOf } from "./scope";
+import { distinctTitleOf, scopeOf } from "./scope";
 import { ThemeButton } from "./ThemeButton";
 
 /** The name is also the last part of the page's path. */
@@ -88,7 +88,7 @@ export function Sidebar({ zone, session, projects, skip }: { zone: Zone; session
             <Select
               aria-label="Project"
               value={project}
-              options={projects.map((each) => [each.metadata.name, titleOf(each)])}
+              options={projects.map((each) => [each.metadata.name, distinctTitleOf(each, projects)])}
               onChange={(event) => go(link("projects", event.currentTarget.value))}
             />
             {links(PROJECT, visited === project ? part.replace("deploy", "apps") : undefined, "projects", project)}

@@ -19,3 +19,9 @@ export const scopeOf = (project: Project, zone: Zone): Scope => ({
 });
 
 export const titleOf = (project: Project) => project.spec.displayName || project.metadata.name;
+
+/** The title, with the project's name if another project has the same title. */
+export const distinctTitleOf = (project: Project, all: Project[]) =>
+  all.some((other) => other !== project && titleOf(other) === titleOf(project))
+    ? `${titleOf(project)} (${project.metadata.name})`
+    : titleOf(project);

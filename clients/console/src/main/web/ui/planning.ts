@@ -13,7 +13,11 @@ export type Planned<Request, Plan> = Remote<Plan> & { request?: Request };
  * Has the server plan a request whenever the user pauses, and again when `attempt` changes. A plan for older input is never returned.
  * `build` may throw a Problem.
  */
-export function usePlanned<Request extends object, Plan>(path: string, build: () => Request | undefined, attempt = 0): Planned<Request, Plan> {
+export function usePlanned<Request extends object, Plan>(
+  path: string,
+  build: () => Request | undefined,
+  attempt = 0,
+): Planned<Request, Plan> {
   let input: Planned<Request, Plan>;
   try {
     input = { request: build() };

@@ -3,11 +3,13 @@
 import { deepEqual, equal, ok, throws } from "node:assert/strict";
 import { createHash, createHmac } from "node:crypto";
 import { test } from "node:test";
-import { auditSentence } from "../../../main/web/core/audit";
+import { auditSentence, withSteps } from "../../../main/web/core/audit";
 import { monthOf } from "../../../main/web/core/bill";
 import { apportion, centsUp, sum } from "../../../main/web/core/money";
 import { fundsNotifications } from "../../../main/web/core/notifications";
 import { type Hashes, objectPath, parseListing, presign } from "../../../main/web/core/objects";
+import { type Problem, unusedName } from "../../../main/web/core/problem";
+import { folderPrefix, uploadEach } from "../../../main/web/core/uploads";
 import { seeded } from "./seeded";
 
 test("a presigned URL has the signature of the example in the S3 documentation", async () => {
@@ -84,4 +86,48 @@ test("low funds notify once a day", () => {
       ({ id }) => id,
     );
   deepEqual(["Funded", "FundsLow"].map(ids), [[], ["1970-01-01 FundsLow"]]);
+});
+
+test("a new token or application is one row of the audit trail, and a later change is another", () => {
+  const rows = withSteps(
+    [
+      "00 create serviceaccounts deploy-token-ci",
+      "00 create roles deploy-token-ci-0a1b2c3d",
+      "01 create serviceaccounts/token deploy-token-ci",
+      "01 patch serviceaccounts deploy-token-ci",
+      "02 create applications shop",
+      "02 patch applications shop",
+      "30 patch applications shop",
+      "40 update billing/wallet none, because ann has left",
+    ]
+      .map((line) => line.split(" "))
+      .map(([second, verb = "", resource = "", ...name]) => ({
+        time: `2027-01-10T00:00:${second}Z`,
+        user: "ann",
+        verb,
+        resource,
+        name: name.join(" "),
+      }))
+      .reverse(),
+  );
+  deepEqual(rows.map(auditSentence), [
+    "Unlinked the wallet, because ann has left",
+    "Changed the application shop",
+    "Created the application shop",
+    "Created the deploy token ci",
+  ]);
+});
+
+test("an upload has no folder without a name, and says which files it has stored", async () => {
+  deepEqual(["/img", "a//b/", "/", ""].map(folderPrefix), ["img/", "a/b/", "", ""]);
+  const files = [{ name: "a" }, { name: "b" }, { name: "c" }];
+  const failure = await uploadEach(files, ({ name }) => (name === "b" ? Promise.reject(new Error("full")) : Promise.resolve())).catch(
+    (thrown: Problem) => thrown,
+  );
+  deepEqual([failure?.message, failure?.evidence], ["full", ["Stored: a", "Not stored: b, c"]]);
+});
+
+test("adding never replaces", () => {
+  equal(unusedName("job", "prune", [{ name: "report" }]), "prune");
+  throws(() => unusedName("job", "report", [{ name: "report" }]), /The job report already exists/);
 });

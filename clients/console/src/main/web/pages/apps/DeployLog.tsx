@@ -46,8 +46,9 @@ export const OpenDeploys = ({ project }: { project: string }) => (
 );
 
 /** The last deploy of an application from this tab, unless it has nothing to tell. */
-export function LastDeploy({ project, application }: { project: string; application: string }) {
+export function LastDeploy({ project, application, hasRecovered }: { project: string; application: string; hasRecovered: boolean }) {
   const last = useStore(deploys).find((each) => each.project === project && each.names.includes(application));
+  if (hasRecovered && last?.problem?.code?.startsWith("SM-ROLLOUT-")) return null;
   return last && (last.running || last.problem || last.warnings.length > 0 || last.request.git) ? (
     <DeployLog deploy={last} title="Last deploy" />
   ) : null;

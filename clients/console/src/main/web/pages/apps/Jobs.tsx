@@ -9,7 +9,7 @@ import { unescaped } from "../../core/changes";
 import { commandLine, commandWords } from "../../core/commands";
 import type { Fields } from "../../core/deploy";
 import type { LogLine } from "../../core/logs";
-import type { Problem } from "../../core/problem";
+import { type Problem, unusedName } from "../../core/problem";
 import { ActionButton, DialogButton } from "../../ui/actions";
 import { Loaded, ProblemView } from "../../ui/feedback";
 import { Field, NameField, TextField } from "../../ui/fields";
@@ -30,9 +30,9 @@ type Run = Resource<{ application?: string; cause?: string }, { phase: string; m
 
 function JobButton({ job, ...props }: TabProps & { job?: Job }) {
   const line = commandLine(job?.run.command);
-  const settings = ({ name = job?.name, cron, timeZone, command, timeout }: Fields) => ({
+  const settings = ({ name, cron, timeZone, command, timeout }: Fields) => ({
     schedule: {
-      name,
+      name: job?.name ?? unusedName("job", name, props.application.spec.schedules),
       cron,
       timeZone,
       command: command === line ? job?.run.command.map((word) => unescaped(word)) : commandWords(command),

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { startDeploy } from "../../api/deploys";
-import { kubePath, withName } from "../../api/kube";
+import { kubePath, withLabel, withName } from "../../api/kube";
 import type { Failure, History } from "../../api/resources";
+import { type Build, newestFirst } from "../../api/sources";
 import { consoleText } from "../../core/advice";
 import { unescaped } from "../../core/changes";
 import { bytes, cores, quantity, shortDigests, words } from "../../core/format";
 import { Problem } from "../../core/problem";
+import { link } from "../../core/route";
 import { sourceOf } from "../../core/sources";
 import { FormButton } from "../../ui/actions";
 import { Loaded, Notice, ProblemView } from "../../ui/feedback";
@@ -20,9 +22,32 @@ import type { TabProps } from "./tab";
 
 const EVENT_ROWS = 10;
 
-function failureOf({ release, message, logLines = [], rolledBackTo }: Failure): Problem {
-  const outcome = rolledBackTo ? `failed, and was rolled back to release ${rolledBackTo}` : "failed";
-  return new Problem(`Release ${release} ${outcome}.`, { evidence: [consoleText(message), ...logLines] });
+/** A failure that was rolled back is history once the application serves again. */
+function ReleaseFailure({ failure, isServing }: { failure: Failure; isServing: boolean }) {
+  const { release, message, logLines = [], rolledBackTo, time } = failure;
+  const sentence = `Release ${release} ${rolledBackTo ? `failed, and was rolled back to release ${rolledBackTo}` : "failed"}.`;
+  const evidence = [consoleText(message), ...logLines];
+  if (!isServing) return <ProblemView problem={new Problem(sentence, { evidence })} />;
+  return (
+    <details class="notice">
+      <summary>
+        {sentence} <Time value={time} />
+      </summary>
+      <pre>{evidence.join("\n")}</pre>
+    </details>
+  );
+}
+
+function FailedBuild({ project, application }: { project: string; application: string }) {
+  const [latest] = newestFirst(useWatch<Build>(withLabel(kubePath(project, "builds"), "source", application)).data ?? []);
+  return latest?.status?.phase === "Failed" ? (
+    <Notice tone="warn">
+      <p>
+        The latest build failed, so its commit is not deployed.{" "}
+        <a href={link("projects", project, "apps", application, "builds")}>See its log</a>
+      </p>
+    </Notice>
+  ) : null;
 }
 
 const list = (items: preact.ComponentChildren[] = []) => items.length > 0 && items.map((item) => <div key={item}>{item}</div>);
@@ -50,6 +75,7 @@ export function Overview({ scope, application }: TabProps) {
   const { spec, status } = application;
   const reserved = (resource: "cpu" | "memory") =>
     spec.containers.reduce((total, { resources }) => total + quantity(resources?.requests?.[resource] ?? resources?.limits?.[resource]), 0);
+  const isServing = status?.phase === "Serving";
   const trouble = status?.conditions?.find((condition) => condition.status === "False" && condition.message);
   const variables = spec.containers.flatMap(({ env = [] }) => env);
   const source = sourceOf(application.metadata.annotations, spec.containers[0]?.image);
@@ -57,10 +83,13 @@ export function Overview({ scope, application }: TabProps) {
   return (
     <>
       {unpublished.length > 0 && <UnpublishedPorts {...{ scope, application }} ports={unpublished} />}
-      <LastDeploy project={scope.name} application={application.metadata.name} />
-      {status?.release?.failure && <ProblemView problem={failureOf(status.release.failure)} />}
+      <LastDeploy project={scope.name} application={application.metadata.name} hasRecovered={isServing && !status?.release?.failure} />
+      {source && <FailedBuild project={scope.name} application={application.metadata.name} />}
+      {status?.release?.failure && <ReleaseFailure failure={status.release.failure} isServing={isServing} />}
       {trouble && !["Serving", "Stopped"].includes(status?.phase ?? "") && (
-        <Notice tone="warn">{consoleText(trouble.message ?? "")}</Notice>
+        <Notice tone="warn">
+          <p class="lines">{consoleText(trouble.message ?? "")}</p>
+        </Notice>
       )}
       <Stats
         items={[
@@ -79,7 +108,7 @@ export function Overview({ scope, application }: TabProps) {
           columns={[
             {
               title: "Name",
-              cell: (row) => [<code key="name">{row.name}</code>, row.message && <p class="muted">{consoleText(row.message)}</p>],
+              cell: (row) => [<code key="name">{row.name}</code>, row.message && <p class="muted lines">{consoleText(row.message)}</p>],
             },
             { title: "State", cell: (row) => <Status value={row.state} /> },
             { title: "Node", kind: "wide", cell: (row) => row.node },

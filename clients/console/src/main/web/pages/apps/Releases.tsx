@@ -62,7 +62,7 @@ export function Releases({ scope, application }: TabProps) {
               ) : (
                 <code>{shortDigests(spec.template.containers[0]?.image)}</code>
               )}
-              {status?.failure && <p class="muted">{consoleText(status.failure.message)}</p>}
+              {status?.failure && <p class="muted lines">{consoleText(status.failure.message)}</p>}
             </>
           );
         };
@@ -73,11 +73,24 @@ export function Releases({ scope, application }: TabProps) {
             rows={sorted}
             id={(row) => row.spec.number}
             columns={[
-              { title: "Release", cell: (row) => <strong>{row.spec.number}</strong> },
-              { title: "State", cell: (row) => <Status value={row.status?.state} /> },
-              { title: "Changes", kind: "wide", cell: changes },
+              {
+                title: "Release",
+                kind: "words",
+                cell: (row) => (
+                  <>
+                    <strong>{row.spec.number}</strong>
+                    <p class="muted">
+                      <Time value={row.metadata.creationTimestamp} />
+                    </p>
+                  </>
+                ),
+              },
+              {
+                title: "State",
+                cell: ({ status }) => <Status value={status?.state === "RollingOut" && status.failure ? "Failing" : status?.state} />,
+              },
+              { title: "Changes", cell: changes },
               { title: "By", kind: "wide", cell: (row) => <Name value={row.spec.changedBy} /> },
-              { title: "Created", kind: "wide", cell: (row) => <Time value={row.metadata.creationTimestamp} /> },
               {
                 title: "Actions",
                 kind: "actions",

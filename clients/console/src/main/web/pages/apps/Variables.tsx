@@ -5,6 +5,7 @@ import { kubePath } from "../../api/kube";
 import type { ApplicationSpec, Bucket, Resource } from "../../api/resources";
 import { unescaped } from "../../core/changes";
 import type { Fields } from "../../core/deploy";
+import { unusedName } from "../../core/problem";
 import { Field, SelectField, TextField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Card } from "../../ui/layout";
@@ -110,7 +111,12 @@ export function Variables(props: TabProps) {
   const buttons = (
     <>
       <Attach {...props} />
-      <ChangeButton {...props} label="Add variable" title="Add a variable" settings={(fields) => setting(fields.name ?? "", fields)}>
+      <ChangeButton
+        {...props}
+        label="Add variable"
+        title="Add a variable"
+        settings={(fields) => setting(unusedName("variable", fields.name, variables), fields)}
+      >
         <Field label="Name" name="name" required pattern="[A-Za-z_][\w.\-]*" hint="Letters, digits and underscores, such as API_KEY." />
         <ValueFields />
       </ChangeButton>

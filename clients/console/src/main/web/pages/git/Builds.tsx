@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { change, kubePath, withLabel } from "../../api/kube";
 import { type Build, type GitSource, isActive, newestFirst, startBuild } from "../../api/sources";
 import { consoleText } from "../../core/advice";
@@ -56,6 +56,10 @@ function SourceBuilds({ scope, source }: { scope: Scope; source: GitSource }) {
   const [chosen, choose] = useState<string>();
   const rows = newestFirst(builds.data ?? []);
   const shown = rows.find(({ metadata }) => metadata.name === chosen) ?? rows.filter(isActive).pop() ?? rows[0];
+  const log = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (chosen) log.current?.scrollIntoView({ block: "nearest" });
+  }, [chosen]);
   const redeploy = (
     <ActionButton tone="primary" work={() => startBuild(source).then(() => choose(undefined))}>
       Redeploy
@@ -109,7 +113,7 @@ function SourceBuilds({ scope, source }: { scope: Scope; source: GitSource }) {
           )}
         </Loaded>
       </Card>
-      {shown && <BuildLog scope={scope} build={shown} />}
+      <div ref={log}>{shown && <BuildLog scope={scope} build={shown} />}</div>
     </>
   );
 }

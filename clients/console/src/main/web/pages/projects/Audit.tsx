@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { auditSentence } from "../../core/audit";
+import { type AuditEntry, auditSentence, withSteps } from "../../core/audit";
 import { pathOf } from "../../core/route";
 import type { Scope } from "../../shell/scope";
 import { Empty, Loaded } from "../../ui/feedback";
@@ -8,23 +8,35 @@ import { Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Name, Time } from "../../ui/values";
 
-interface Entry {
-  time: string;
-  user: string;
-  verb: string;
-  resource: string;
-  name: string;
-}
+const Sentence = ({ entry }: { entry: AuditEntry }) => (
+  <span title={`${entry.verb} ${entry.resource}/${entry.name}`}>{auditSentence(entry)}</span>
+);
+
+const Change = ({ row }: { row: AuditEntry & { steps: AuditEntry[] } }) =>
+  row.steps.length === 0 ? (
+    <Sentence entry={row} />
+  ) : (
+    <details>
+      <summary>
+        <Sentence entry={row} />
+      </summary>
+      {row.steps.map((step) => (
+        <p key={step.time} class="muted">
+          <Sentence entry={step} />
+        </p>
+      ))}
+    </details>
+  );
 
 export function Audit({ scope }: { scope: Scope }) {
-  const trail = usePoll<{ items: Entry[] }>(`${pathOf("projects", scope.name, "audit")}?limit=500`);
+  const trail = usePoll<{ items: AuditEntry[] }>(`${pathOf("projects", scope.name, "audit")}?limit=500`);
   return (
     <Page title="Audit trail" about="Who changed what in this project, through the console, the CLI or kubectl.">
       <Loaded from={trail}>
         {({ items }) => (
           <Table
             label="entries"
-            rows={items.map((entry, index) => ({ ...entry, index }))}
+            rows={withSteps(items).map((entry, index) => ({ ...entry, index }))}
             id={(row) => row.index}
             text={(row) => `${row.user} ${row.verb} ${row.resource} ${auditSentence(row)}`}
             columns={[
@@ -42,7 +54,7 @@ export function Audit({ scope }: { scope: Scope }) {
               },
               {
                 title: "Change",
-                cell: (row) => <span title={`${row.verb} ${row.resource}/${row.name}`}>{auditSentence(row)}</span>,
+                cell: (row) => <Change row={row} />,
               },
             ]}
             empty={

@@ -26,7 +26,9 @@ const marked = new Store({});
 
 function useNotifications({ name, project, zone }: Scope, pauseMillis: number) {
   const remote = usePoll<{ items: Notification[]; complete: boolean }>(pathOf("projects", name, "notifications"), pauseMillis);
-  const account = usePoll<Account & { webhook: boolean }>(zone.billing ? accountPath(name) : undefined, pauseMillis).data;
+  const funds = usePoll<Account & { webhook: boolean }>(zone.billing ? accountPath(name) : undefined, pauseMillis);
+  const account = funds.data;
+  const awaitsFunds = zone.billing && !account && !funds.problem;
   useStore(marked);
   const key = `read ${login.value.session?.user} ${project.metadata.uid}`;
   const read = localStorage.getItem(key)?.split("\n") ?? [];
@@ -35,7 +37,13 @@ function useNotifications({ name, project, zone }: Scope, pauseMillis: number) {
     localStorage.setItem(key, [...new Set([...items.map(({ id }) => id), ...read])].slice(0, MAX_READ_MARKS).join("\n"));
     marked.set({});
   }
-  return { remote, account, items, unread: items.filter(({ id }) => !read.includes(id)), markRead };
+  return {
+    remote: awaitsFunds ? { ...remote, data: undefined } : remote,
+    account,
+    items,
+    unread: items.filter(({ id }) => !read.includes(id)),
+    markRead,
+  };
 }
 
 /** The count follows the page of notifications closely while that is open. */

@@ -9,6 +9,7 @@ import type { Fields } from "../../core/deploy";
 import { bytes, count } from "../../core/format";
 import type { Listing, ObjectEntry } from "../../core/objects";
 import { link } from "../../core/route";
+import { folderPrefix, uploadEach } from "../../core/uploads";
 import { go, route } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
 import { ActionButton, FormButton } from "../../ui/actions";
@@ -37,16 +38,12 @@ function Upload({ bucket, prefix }: Place) {
   const files = useRef<File[]>([]);
   const [progress, setProgress] = useState("");
   async function upload({ folder = "", replace }: Fields) {
-    const target = folder.replace(/[^/]$/, "$&/");
+    const target = folderPrefix(folder);
     const chosen = files.current;
-    try {
-      for (const [index, file] of chosen.entries()) {
-        setProgress(`Uploading ${file.name} (${index + 1} of ${chosen.length}). Keep this tab open.`);
-        await putObject(bucket, target + file.name, file, Boolean(replace));
-      }
-    } finally {
-      setProgress("");
-    }
+    await uploadEach(chosen, (file, index) => {
+      setProgress(`Uploading ${file.name} (${index + 1} of ${chosen.length}). Keep this tab open.`);
+      return putObject(bucket, target + file.name, file, Boolean(replace));
+    }).finally(() => setProgress(""));
     if (route.value.path[3] === bucket.metadata.name) go(folderLink(bucket, target));
     return `Uploaded ${count(chosen.length, "file")}.`;
   }

@@ -23,6 +23,9 @@ public record AuditEvent(String namespace, AuditTrail.Entry entry) {
     private static final Set<String> REVIEWS = Set.of("authentication.k8s.io", "authorization.k8s.io");
     private static final Pattern COMPONENT = Pattern.compile(
             "statemesh:.*|system:(?!serviceaccount:).*|system:serviceaccount:(kube-system|statemesh-system):.*");
+    /** A patch can create an object too. */
+    private static final int HTTP_CREATED = 201;
+
     private static final int MAX_CHARS = 253;
 
     /**
@@ -70,7 +73,7 @@ public record AuditEvent(String namespace, AuditTrail.Entry entry) {
                         printable(event.path("auditID").asText()),
                         Instant.parse(event.path("requestReceivedTimestamp").asText()),
                         printable(UserNames.display(user)),
-                        isStream ? subresource : verb,
+                        isStream ? subresource : status == HTTP_CREATED ? "create" : verb,
                         printable(isStream || subresource.isEmpty() ? resource : resource + "/" + subresource),
                         printable(object.path("name").asText()))));
     }

@@ -91,6 +91,8 @@ public final class OperationRoutes {
     }
 
     private static String digest(OperationPlan plan) {
-        return HexFormat.of().formatHex(Digest.sha256().digest(String.join("\n", plan.effects()).getBytes(UTF_8)));
+        return HexFormat.of()
+                .formatHex(
+                        Digest.sha256().digest(String.join("\n", plan.effects()).getBytes(UTF_8)));
     }
 }

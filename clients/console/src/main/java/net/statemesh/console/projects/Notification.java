@@ -3,8 +3,11 @@ package net.statemesh.console.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 
@@ -18,6 +21,9 @@ record Notification(String id, String time, String kind, String name, String tit
     private static final int MAX_MESSAGE_CHARS = 400;
     private static final Set<String> PROGRESS =
             Set.of("", Reason.READY, Reason.BACKUP_PENDING, Reason.ROTATION_PENDING);
+    /** The name of a scheduled run ends with its time. */
+    private static final Pattern RUN = Pattern.compile("run (?<job>\\S+?)(-\\d{8}-\\d{4})? failed");
+
     private static final String CRASH = "keeps crashing";
     private static final String NO_IMAGE = "cannot pull its image";
 
@@ -37,26 +43,41 @@ record Notification(String id, String time, String kind, String name, String tit
             Reason.RELEASE_COMMAND_FAILED,
             "had a failed release command");
 
+    /** A problem is new on each day, after each release, and for each job. */
     static Stream<Notification> ofHistory(JsonNode history) {
+        if (!history.at("/spec/kind").asText().equals("Application")) {
+            return Stream.empty();
+        }
         String name = history.at("/spec/name").asText();
-        return history.at("/spec/entries")
-                .valueStream()
-                .filter(_ -> history.at("/spec/kind").asText().equals("Application"))
-                .flatMap(entry -> {
-                    String message = entry.path("message").asText();
-                    // The kubelet has one reason for a failing container and a failing pull.
-                    String words = message.startsWith("Back-off pulling")
-                            ? NO_IMAGE
-                            : OF_APPLICATION.get(entry.path("reason").asText());
-                    return words == null
-                            ? Stream.empty()
-                            : daily(
-                                    entry.path("last").asText(),
-                                    "application",
-                                    name,
-                                    "The application " + name + " " + words,
-                                    message);
-                });
+        List<JsonNode> entries = history.at("/spec/entries").valueStream().toList();
+        return entries.stream().flatMap(entry -> {
+            String message = entry.path("message").asText();
+            String time = entry.path("last").asText();
+            // The kubelet has one reason for a failing container and a failing pull.
+            String words = message.startsWith("Back-off pulling")
+                    ? NO_IMAGE
+                    : OF_APPLICATION.get(entry.path("reason").asText());
+            if (words == null) {
+                return Stream.empty();
+            }
+            String title = "The application " + name + " " + words;
+            String id = String.join(" ", day(time), lastRelease(entries, time), job(message), title);
+            return Stream.of(new Notification(id, time, "application", name, title, shortened(message)));
+        });
+    }
+
+    private static String lastRelease(List<JsonNode> entries, String until) {
+        return entries.stream()
+                .filter(entry -> entry.path("reason").asText().equals(Reason.RELEASED))
+                .map(entry -> entry.path("last").asText())
+                .filter(time -> time.compareTo(until) <= 0)
+                .max(Comparator.naturalOrder())
+                .orElse("");
+    }
+
+    private static String job(String message) {
+        Matcher run = RUN.matcher(message);
+        return run.lookingAt() ? run.group("job") : "";
     }
 
     static Stream<Notification> ofBuild(JsonNode build) {
@@ -106,14 +127,14 @@ record Notification(String id, String time, String kind, String name, String tit
         String failure = backup.path("failure").asText("");
         String message = failure.isEmpty() ? backup.path("warning").asText("") : failure;
         String title = "The backup of the volume " + name + (failure.isEmpty() ? " has a warning" : " failed");
+        String time = backup.path("attemptedAt").asText();
         return message.isEmpty()
                 ? Stream.empty()
-                : daily(backup.path("attemptedAt").asText(), "volume", name, title, message);
+                : Stream.of(new Notification(day(time) + " " + title, time, "volume", name, title, shortened(message)));
     }
 
-    private static Stream<Notification> daily(String time, String kind, String name, String title, String message) {
-        return Stream.of(
-                new Notification(time.replaceFirst("T.*", " ") + title, time, kind, name, title, shortened(message)));
+    private static String day(String time) {
+        return time.replaceFirst("T.*", "");
     }
 
     private static String created(JsonNode object) {

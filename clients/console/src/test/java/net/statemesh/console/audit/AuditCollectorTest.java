@@ -36,6 +36,8 @@ class AuditCollectorTest {
         exec.withObject("/responseStatus").put("code", 101);
         ObjectNode refused = event("refused");
         refused.withObject("/responseStatus").put("code", 403);
+        ObjectNode applied = event("applied");
+        applied.withObject("/responseStatus").put("code", 201);
         ObjectNode ofMaster = event("of-the-master");
         ofMaster.withObject("/user").put("username", "statemesh:master");
         ObjectNode elsewhere = event("elsewhere");
@@ -45,6 +47,7 @@ class AuditCollectorTest {
                 event("red\u001b[31m"),
                 exec,
                 refused,
+                applied,
                 ofMaster,
                 elsewhere,
                 event("read").put("verb", "get"),
@@ -56,7 +59,10 @@ class AuditCollectorTest {
 
         assertThat(trail(project))
                 .containsExactlyInAnyOrder(
-                        "ada patch secrets red?[31m", "ada exec pods terminal", "ada patch secrets disguised");
+                        "ada patch secrets red?[31m",
+                        "ada exec pods terminal",
+                        "ada create secrets applied",
+                        "ada patch secrets disguised");
         assertThat(trail(SystemNames.NAMESPACE)).contains("ada patch secrets kube-system/elsewhere");
     }
 

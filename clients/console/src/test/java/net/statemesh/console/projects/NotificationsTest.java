@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.cli.client.TokenAccounts;
@@ -76,5 +77,28 @@ class NotificationsTest {
         assertThat(Stream.concat(Notification.ofBuild(object), Notification.ofVolume(object)))
                 .map(Notification::title)
                 .containsExactly("A build of shop failed", "The backup of the volume data failed");
+    }
+
+    @Test
+    void anotherJobOrReleaseIsANewProblemAndARepetitionIsNot() {
+        ObjectNode history = Json.object();
+        var entries = history.putObject("spec").put("kind", "Application").putArray("entries");
+        Stream.of(
+                        "01|RunFailed|run shop-1-report-20270110-0100 failed",
+                        "02|RunFailed|run shop-1-report-20270110-0200 failed",
+                        "03|RunFailed|run shop-1-prune-20270110-0300 failed",
+                        "04|BackOff|",
+                        "05|BackOff|",
+                        "06|Released|",
+                        "07|BackOff|")
+                .map(line -> line.split("\\|", -1))
+                .forEach(parts -> entries.addObject()
+                        .put("last", "2027-01-10T" + parts[0] + ":00:00Z")
+                        .put("reason", parts[1])
+                        .put("message", parts[2]));
+
+        List<String> ids = Notification.ofHistory(history).map(Notification::id).toList();
+
+        assertThat(ids).map(ids::indexOf).containsExactly(0, 0, 2, 3, 3, 5);
     }
 }

@@ -38,6 +38,8 @@ public record Tokens(ApiClient api, String project) {
     }
 
     public TokenAccounts.Issued create(String name, String application, Duration valid) {
+        // A refusal must come before the account exists, or the audit trail would show a token that was never issued.
+        api.create(rbac() + "/roles?dryRun=All", deployRole(PREFIX + name, application));
         return accounts()
                 .create(
                         PREFIX + name,
@@ -49,17 +51,21 @@ public record Tokens(ApiClient api, String project) {
     /** The names include the account's UID, because the objects of a revoked token of the same name may still exist. */
     private void allow(String account, String uid, String application) {
         String name = account + "-" + uid.substring(0, uid.indexOf('-'));
-        ObjectNode deploy = TokenAccounts.object(RBAC + "/v1", "Role", name);
-        addRule(deploy, "applications", application, "get", "list", "watch", "create", "patch");
-        if (new SelfReviews(api).may(ImageRepository.PUSH, ImageRepository.RESOURCE, project, application)) {
-            addRule(deploy, ImageRepository.RESOURCE, application, ImageRepository.PULL, ImageRepository.PUSH);
-        }
-        grant(deploy, account, uid);
+        grant(deployRole(name, application), account, uid);
 
         // The master fills in the rules: the names of future releases are not known yet.
         ObjectNode releases = TokenAccounts.object(RBAC + "/v1", "Role", name + "-releases");
         releases.withObject("/metadata/labels").put(UserNames.RELEASES_LABEL, application);
         grant(releases, account, uid);
+    }
+
+    private ObjectNode deployRole(String name, String application) {
+        ObjectNode role = TokenAccounts.object(RBAC + "/v1", "Role", name);
+        addRule(role, "applications", application, "get", "list", "watch", "create", "patch");
+        if (new SelfReviews(api).may(ImageRepository.PUSH, ImageRepository.RESOURCE, project, application)) {
+            addRule(role, ImageRepository.RESOURCE, application, ImageRepository.PULL, ImageRepository.PUSH);
+        }
+        return role;
     }
 
     private static void addRule(ObjectNode role, String resource, String name, String... verbs) {
@@ -74,9 +80,12 @@ public record Tokens(ApiClient api, String project) {
         String name = role.at("/metadata/name").asText();
         ObjectNode binding = TokenAccounts.object(RBAC + "/v1", "RoleBinding", name);
         ApiObjects.bind(binding, "Role", name, project, account);
-        String within = "/apis/" + RBAC + "/v1/namespaces/" + ApiPaths.encode(project);
-        api.create(within + "/roles", owned(role, account, uid));
-        api.create(within + "/rolebindings", owned(binding, account, uid));
+        api.create(rbac() + "/roles", owned(role, account, uid));
+        api.create(rbac() + "/rolebindings", owned(binding, account, uid));
+    }
+
+    private String rbac() {
+        return "/apis/" + RBAC + "/v1/namespaces/" + ApiPaths.encode(project);
     }
 
     public void revoke(String name) {
