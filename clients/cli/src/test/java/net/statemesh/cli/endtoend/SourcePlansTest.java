@@ -52,12 +52,14 @@ class SourcePlansTest extends SourcesFixture {
     }
 
     @Test
-    void gitLfsPointerIsNamedIfTheBuildReadsIt() throws IOException {
+    void gitLfsPointerIsRefusedIfTheBuildReadsIt() throws IOException {
         String pointer = "version https://git-lfs.github.com/spec/v1\noid sha256:" + "0".repeat(64) + "\nsize 4000\n";
         Path site = project("gallery", "index.html", "text", "logo.png", pointer);
         Path boxed = project("plain", "Dockerfile", "FROM scratch\n", ".dockerignore", "*.png", "logo.png", pointer);
 
-        assertThat(run("deploy", site.toString(), "--dry-run").err()).contains("'logo.png' is a Git LFS pointer");
+        assertThat(run("deploy", site.toString(), "--dry-run").err())
+                .contains("'logo.png' is a Git LFS pointer")
+                .doesNotContain("would be created");
         assertThat(run("deploy", boxed.toString(), "--dry-run").err())
                 .contains("would be created")
                 .doesNotContain("LFS");

@@ -2,6 +2,7 @@
 package net.statemesh.console.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,7 +39,7 @@ class GitDeployTest {
         assertThat(ImageSource.of(application())).contains(first);
         assertThat(application().toString()).doesNotContain("hunter2");
 
-        deploy(Map.of("git", GIT));
+        deploy(Map.of("git", GIT, "buildEnv", Map.of("API_URL", "")));
         deploy(Map.of("env", Map.of("A", "1")));
         assertThat(ImageSource.of(application()).map(ImageSource::commit)).contains("commit-2");
 
@@ -59,8 +60,11 @@ class GitDeployTest {
         assertThat(warnings).hasSize(2).allMatch(line -> line.contains("it is not a build variable"));
         assertThat(warnings.toString()).contains("! API_URL ", "! VITE_NAME ");
 
-        deploy(Map.of("git", GIT));
-        assertThat(warnings.toString()).contains("! TOKEN was a build variable of the previous build");
+        assertThatThrownBy(() -> deploy(Map.of("git", GIT, "buildEnv", Map.of("THEME", "dark"))))
+                .hasMessageContaining("built with TOKEN");
+        assertThat(builds).hasSize(1);
+        deploy(Map.of("git", GIT, "buildEnv", Map.of("THEME", "dark", "TOKEN", "")));
+        assertThat(ImageSource.of(application()).orElseThrow().buildVariables()).containsExactly("THEME");
     }
 
     private JsonNode application() {

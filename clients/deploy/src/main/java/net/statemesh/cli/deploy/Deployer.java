@@ -64,6 +64,12 @@ public final class Deployer {
      * before their builds. An interrupt stops a build, but not a rollout in the zone.
      */
     public DeployResult deploy(DeployRequest request) {
+        if (request instanceof DeployRequest.OfApplication one && one.source() != null) {
+            applications
+                    .byName(one.name())
+                    .ifPresent(found -> BuildVariables.requireEarlier(
+                            found, one.build().arguments().keySet()));
+        }
         return run(request, new DeployMode(request.options(), false));
     }
 

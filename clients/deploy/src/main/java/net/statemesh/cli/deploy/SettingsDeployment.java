@@ -57,22 +57,19 @@ record SettingsDeployment(
                     ? SpecChange.withImage(Statuses.spec(before.orElseThrow()), image, detected)
                     : SpecChange.apply(name, before.map(Statuses::spec), image, settings, detected, secrets::place);
             built.ifPresent(found -> deployment.imageVolumes().ofBuild(name, found.volumes(), spec));
-            built.ifPresent(found -> warnOfBuildVariables(found, before, spec));
+            built.ifPresent(found -> warnOfBuildVariables(found, spec));
             return deployment.replace(name, before, spec, annotations(built, before), secrets::write);
         });
         return detected.map(found -> result.withBuild(found.plan())).orElse(result);
     }
 
-    private void warnOfBuildVariables(BuiltImage built, Optional<JsonNode> before, ApplicationSpec spec) {
+    private void warnOfBuildVariables(BuiltImage built, ApplicationSpec spec) {
         BuiltImage.Detected detected = built.detected();
         BuildVariables.warnings(
                         spec,
                         detected == null
                                 ? ""
                                 : detected.plan().path("dockerfile").asText(),
-                        before.flatMap(ImageSource::of)
-                                .map(ImageSource::buildVariables)
-                                .orElse(List.of()),
                         request.build().arguments().keySet())
                 .forEach(context.listener()::progress);
     }
@@ -85,7 +82,10 @@ record SettingsDeployment(
                 built.get().image(),
                 git.address().toString(),
                 built.get().commit(),
-                List.copyOf(request.build().arguments().keySet()),
+                request.build().arguments().entrySet().stream()
+                        .filter(variable -> !variable.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
+                        .toList(),
                 built.get().exposedPorts());
         return Map.of(Annotations.SOURCES, source.addedTo(before.orElse(MissingNode.getInstance())));
     }

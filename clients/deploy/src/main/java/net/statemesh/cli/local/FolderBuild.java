@@ -21,6 +21,7 @@ import net.statemesh.cli.source.Overrides;
 import net.statemesh.cli.source.PlanText;
 import net.statemesh.cli.source.Recognition;
 import net.statemesh.cli.source.ServerCode;
+import net.statemesh.cli.source.SourceErrors;
 import net.statemesh.cli.source.SourceKind;
 import net.statemesh.cli.source.folder.SourceFolder;
 import net.statemesh.cli.source.git.LfsPointers;
@@ -111,10 +112,14 @@ public final class FolderBuild {
             return; // The checkout has fetched its files from Git LFS.
         }
         try {
-            LfsPointers.warning(source.path(), new FolderArchive(source.path()).paths(plan, files))
-                    .ifPresent(listener::progress);
-        } catch (IOException | StateMeshException _) {
+            LfsPointers.refuse(source.path(), new FolderArchive(source.path()).paths(plan, files));
+        } catch (IOException _) {
+            // The build reports a file that it cannot read.
+        } catch (StateMeshException e) {
             // A local build may accept a folder that cannot be listed here. Otherwise it reports the cause itself.
+            if (e.code().equals(SourceErrors.GIT)) {
+                throw e;
+            }
         }
     }
 

@@ -11,7 +11,9 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.source.PlanText;
+import net.statemesh.cli.source.SourceErrors;
 
 /** Recognizes the small files that Git LFS leaves in place of the content that it has not fetched. */
 public final class LfsPointers {
@@ -24,15 +26,17 @@ public final class LfsPointers {
 
     private LfsPointers() {}
 
-    /** Returns a warning that names the first pointer among the {@code paths} below {@code folder}. */
-    public static Optional<String> warning(Path folder, Collection<String> paths) throws IOException {
+    /** Throws if one of the {@code paths} below {@code folder} is a pointer. */
+    public static void refuse(Path folder, Collection<String> paths) throws IOException {
         for (String path : paths) {
             if (read(folder.resolve(path)).isPresent()) {
-                return Optional.of(PlanText.printable("  ! '" + path
-                        + "' is a Git LFS pointer, so the build does not receive its content → git lfs pull"));
+                throw new StateMeshException(
+                        SourceErrors.GIT,
+                        "'" + PlanText.printable(path) + "' is a Git LFS pointer, so the build would lack its content.",
+                        "git lfs pull",
+                        "exclude the file in .dockerignore or .statemeshignore");
             }
         }
-        return Optional.empty();
     }
 
     static Optional<LfsFiles.Pointer> read(Path file) throws IOException {
