@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
 public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements Namespaced {
-    /** Keeps a deleted Bucket until its objects are gone and its keys are revoked. */
+    /** Keeps a deleted Bucket until its keys are revoked and a DeletedStore keeps its objects. */
     public static final String FINALIZER = ApiGroup.GROUP + "/bucket";
 
     /**
@@ -35,6 +35,9 @@ public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements 
 
     /** Each bucket needs an entrypoint in the Application of the project's S3 server, and entrypoints are limited. */
     public static final int MAX_PER_PROJECT = 60;
+
+    /** A project with this many deleted buckets gets no new one until some are erased. */
+    public static final int MAX_DELETED_PER_PROJECT = 240;
 
     /** What {@link #isValidName} accepts, for messages. */
     public static final String NAME_RULE =
@@ -61,6 +64,11 @@ public class Bucket extends CustomResource<BucketSpec, BucketStatus> implements 
     /** Returns the status, or that of a new bucket. */
     public BucketStatus state() {
         return Absent.or(getStatus(), BucketStatus.NEW);
+    }
+
+    /** Returns the ID of the bucket's data in the project's object server. */
+    public String dataId() {
+        return Absent.or(state().dataId(), name());
     }
 
     /** Returns the value of {@link #REFRESH}. */

@@ -39,7 +39,7 @@ public record BucketSpec(
         List<BucketKey> keys,
 
         @JsonPropertyDescription(
-                "If true, deleting the Bucket erases its objects. Otherwise a deleted Bucket stays until it is empty.")
+                "If true, the Bucket can be deleted with its objects, which are erased 7 days later. Otherwise a deleted Bucket stays until it is empty.")
         Boolean deleteObjects) {
     public static final int MAX_KEYS = 16;
 

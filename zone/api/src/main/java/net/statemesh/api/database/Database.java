@@ -36,6 +36,12 @@ public class Database extends CustomResource<DatabaseSpec, DatabaseStatus> imple
         return getMetadata().getName();
     }
 
+    /** Returns the name of the backup archive. A database that was deleted and restored continues its archive. */
+    public String archive() {
+        DatabaseStatus.Backups backups = state().backups();
+        return backups == null ? DatabaseNames.archive(name(), getMetadata().getUid()) : backups.archive();
+    }
+
     /** Returns the status, or that of a new database. */
     public DatabaseStatus state() {
         return Absent.or(getStatus(), DatabaseStatus.NEW);

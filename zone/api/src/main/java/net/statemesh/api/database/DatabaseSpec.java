@@ -55,7 +55,7 @@ public record DatabaseSpec(
         String upgradeNonce,
 
         @JsonPropertyDescription(
-                "If true, deleting the Database also deletes its passphrase and its backups in the zone.")
+                "If true, deleting the Database also deletes its passphrase and its backups in the zone, which are erased with its data 7 days later.")
         Boolean deleteBackups,
 
         @Min(10)

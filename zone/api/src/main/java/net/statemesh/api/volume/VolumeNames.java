@@ -77,6 +77,12 @@ public final class VolumeNames {
     /** Annotation that marks the default StorageClass. */
     public static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
 
+    /** Annotation of a PersistentVolume whose project was deleted: when that was, in RFC 3339 format. */
+    public static final String ORPHANED_AT = ApiGroup.GROUP + "/orphaned-at";
+
+    /** With this annotation, an administrator has a PersistentVolume with {@link #ORPHANED_AT} destroyed now. */
+    public static final String PURGE = ApiGroup.GROUP + "/purge";
+
     /** How long a deleted volume can be recovered. */
     public static final Duration KEPT = Duration.ofDays(7);
 

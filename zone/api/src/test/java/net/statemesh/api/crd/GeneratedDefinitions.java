@@ -26,6 +26,7 @@ import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.database.Database;
 import net.statemesh.api.database.DatabaseNames;
+import net.statemesh.api.deleted.DeletedStore;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.history.History;
@@ -89,7 +90,7 @@ final class GeneratedDefinitions {
                         FileSystem.class,
                         VirtualMachine.class,
                         Bucket.class,
-                        Database.class,
+                        Database.class, DeletedStore.class,
                         CustomDomain.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();
