@@ -23,6 +23,8 @@ import net.statemesh.zone.cache.WorkloadKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.certificate.DomainController;
 import net.statemesh.zone.database.DatabaseController;
+import net.statemesh.zone.deleted.DeletedStoreController;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.drain.DrainController;
 import net.statemesh.zone.drain.DrainedNodes;
 import net.statemesh.zone.drain.PauseController;
@@ -165,10 +167,13 @@ final class Controllers implements AutoCloseable {
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
         parts.keep(new VmController(guarded, cache, events));
-        parts.keep(new BucketController(guarded, cache, view.settings(), config.images(), events));
-        parts.keep(new DatabaseController(guarded, cache, config.images(), events, config.identity(), clock));
+        Retention retention = new Retention(guarded, cache, clock);
+        parts.keep(new DeletedStoreController(retention));
+        parts.keep(new BucketController(guarded, cache, view.settings(), config.images(), events, retention));
+        parts.keep(
+                new DatabaseController(guarded, cache, config.images(), events, retention, config.identity(), clock));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));
-        parts.keep(new FileSystemController(guarded, cache, config.images()));
+        parts.keep(new FileSystemController(guarded, cache, config.images(), retention));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
             // A rehearsal has no settings.

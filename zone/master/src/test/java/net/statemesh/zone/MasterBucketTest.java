@@ -11,15 +11,29 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import net.statemesh.api.ConditionTypes;
+import net.statemesh.api.Labels;
+import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
+import net.statemesh.api.SecretData;
+import net.statemesh.api.application.Absent;
+import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.deleted.DeletedStore;
+import net.statemesh.api.files.FileSystem;
+import net.statemesh.api.files.FileSystemNames;
+import net.statemesh.api.files.FileSystemSpec;
+import net.statemesh.api.files.FileSystemStatus;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.volume.Volume;
 import net.statemesh.zone.cache.ChangeHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,11 +47,13 @@ import software.amazon.awssdk.services.s3.S3Client;
 class MasterBucketTest extends MasterFixture {
     private PlayedObjectServer server;
     private PlayedBucket photos;
+    private PlayedDeletedStores deleted;
 
     @BeforeEach
     void prepare(@TempDir Path folder) {
         server = new PlayedObjectServer(zone.admin(), project, folder);
         photos = new PlayedBucket(zone.admin(), project, "photos");
+        deleted = new PlayedDeletedStores(zone.admin(), project);
     }
 
     @AfterEach
@@ -46,7 +62,7 @@ class MasterBucketTest extends MasterFixture {
     }
 
     @Test
-    void theLastBucketTakesTheServerWithIt() throws IOException {
+    void theLastBucketTakesTheServerWithItAndItsErasureTheVolume() throws IOException {
         start("{}").close();
         PlayedBucket second = new PlayedBucket(zone.admin(), project, "second").create("{}");
         second.awaitReady();
@@ -56,8 +72,17 @@ class MasterBucketTest extends MasterFixture {
         photos.awaitGone();
         assertThat(podNames()).isEqualTo(pods);
 
+        deleted.expire(deleted.named("photos"));
+        await().until(() -> deleted.all().isEmpty());
+
         second.resource().delete();
+        awaitNoServer();
+        assertThat(claim().get()).isNotNull();
+
+        deleted.request(deleted.named("second"), "purge");
+        server.start();
         await().untilAsserted(() -> {
+            assertThat(deleted.all()).isEmpty();
             assertThat(zone.application(project, ObjectServerNames.NAME)).isNull();
             assertThat(claim().get()).isNull();
             assertThat(zone.admin().secrets().inNamespace(project).list().getItems())
@@ -96,14 +121,122 @@ class MasterBucketTest extends MasterFixture {
     }
 
     @Test
+    void aDeletedBucketReturnsWithItsObjectsAndSettingsWhichItsNamesakeNeverSees() throws IOException {
+        try (S3Client old = start("{versioning: true, deleteObjects: true}")) {
+            put(old, "photos", "first");
+            photos.resource().delete();
+            photos.awaitGone();
+            DeletedStore first = deleted.named("photos");
+            assertThat(Duration.between(
+                            Instant.parse(first.getStatus().deletedAt()),
+                            Instant.parse(first.getStatus().eraseAt())))
+                    .hasDays(7);
+            awaitNoServer();
+
+            try (S3Client namesake = start("{deleteObjects: true}")) {
+                assertThat(namesake.listObjectsV2(request -> request.bucket("photos"))
+                                .contents())
+                        .isEmpty();
+                put(namesake, "photos", "second");
+            }
+            assertDenied(() -> get(old, "photos", "first"));
+            assertThat(deleted.refusal(first)).contains("another bucket named 'photos'");
+            new PlayedBucket(zone.admin(), project, "other").create("{}").awaitReady();
+            photos.resource().delete();
+            photos.awaitGone();
+
+            deleted.restore(first);
+            photos.awaitReady();
+            DeletedStore second = deleted.named("photos");
+            deleted.request(second, "purge");
+            deleted.awaitGone(second);
+
+            assertDenied(() -> get(old, "photos", "first"));
+        }
+        try (S3Client s3 = photos.s3("default", server.endpoint())) {
+            assertThat(s3.listObjectsV2(request -> request.bucket("photos")).contents())
+                    .extracting(object -> object.key())
+                    .containsExactly("first");
+            assertThat(get(s3, "photos", "first")).isEqualTo("content of first");
+        }
+        assertThat(photos.resource().require().getSpec())
+                .extracting(BucketSpec::versioning, BucketSpec::deleteObjects)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aDeletedFileSystemReturnsWithItsBucketVolumeAndPassphrase() throws IOException {
+        PlayedBucket bucket = new PlayedBucket(zone.admin(), project, "files-media");
+        Resource<FileSystem> media =
+                zone.admin().resources(FileSystem.class).inNamespace(project).withName("media");
+        Runnable create = () -> {
+            FileSystem wanted = new FileSystem();
+            wanted.setMetadata(ObjectMetadata.named(project, "media"));
+            wanted.setSpec(FileSystemSpec.DEFAULT);
+            zone.admin().resource(wanted).create();
+        };
+        Runnable awaitReady = () -> await().until(() ->
+                Absent.or(media.require().getStatus(), FileSystemStatus.NEW).phase() == FileSystemStatus.Phase.READY);
+        Supplier<String> passphrase = () -> SecretData.entry(
+                zone.admin()
+                        .secrets()
+                        .inNamespace(project)
+                        .withName("files.media")
+                        .get(),
+                FileSystemNames.PASSPHRASE);
+        create.run();
+        server.start();
+        Volume volume = deleted.provision("files-media-metadata").require();
+        awaitReady.run();
+        String original = passphrase.get();
+        try (S3Client s3 = bucket.s3("default", server.endpoint())) {
+            put(s3, "files-media", "chunk");
+        }
+        photos.create("{}").awaitReady();
+
+        media.delete();
+        await().until(() -> media.get() == null);
+        DeletedStore first = deleted.named("media");
+        assertThat(zone.admin().resource(volume).require().getMetadata().getLabels())
+                .doesNotContainKey(Labels.APPLICATION);
+
+        create.run();
+        Resource<Volume> namesakeVolume = deleted.provision("files-media-metadata");
+        awaitReady.run();
+        assertThat(passphrase.get()).isNotEqualTo(original);
+        assertThat(bucket.awaitReady().objects()).isZero();
+        media.delete();
+        await().until(() -> media.get() == null);
+
+        deleted.restore(first);
+        awaitReady.run();
+        deleted.request(deleted.named("media"), "purge");
+        await().until(() -> deleted.all().isEmpty());
+
+        assertThat(passphrase.get()).isEqualTo(original);
+        assertThat(namesakeVolume.require().getSpec().purge()).isTrue();
+        assertThat(zone.admin().resource(volume).require().getSpec().purge()).isFalse();
+        assertThat(zone.admin()
+                        .persistentVolumeClaims()
+                        .inNamespace(project)
+                        .withName("files-media-metadata")
+                        .require()
+                        .getSpec()
+                        .getVolumeName())
+                .isEqualTo(volume.getMetadata().getName());
+        try (S3Client s3 = bucket.s3("default", server.endpoint())) {
+            assertThat(get(s3, "files-media", "chunk")).isEqualTo("content of chunk");
+        }
+    }
+
+    @Test
     void dataOutlivesABucketWhoseFinalizerWasRemoved() throws IOException {
         try (S3Client s3 = start("{}")) {
             put(s3, "photos", "a");
         }
         photos.resource().delete();
         photos.patch("{'metadata': {'finalizers': null}}").awaitGone();
-        await().until(() -> zone.application(project, ObjectServerNames.NAME) == null
-                && podNames().isEmpty());
+        awaitNoServer();
 
         assertThat(claim().get()).isNotNull();
         try (S3Client s3 = start("{}")) {
@@ -112,14 +245,22 @@ class MasterBucketTest extends MasterFixture {
     }
 
     @Test
-    void objectLockHoldsUpAForcedDeletion() throws IOException {
+    void objectLockHoldsUpAPurge() throws IOException {
+        new PlayedBucket(zone.admin(), project, "second").create("{}");
         try (S3Client s3 = start("{objectLock: true, deleteObjects: true}")) {
             put(s3, "photos", "a");
             s3.putObjectLegalHold(request -> request.bucket("photos").key("a").legalHold(hold -> hold.status("ON")));
             photos.resource().delete();
-            photos.awaitReason(Reason.OBJECTS_LOCKED);
+            photos.awaitGone();
+        }
 
-            photos.patch("{'spec': {'deleteObjects': false}}").awaitReason(Reason.BUCKET_NOT_EMPTY);
+        deleted.request(deleted.named("photos"), "purge");
+        await().untilAsserted(() ->
+                assertThat(deleted.named("photos").getStatus().message()).contains("Object lock"));
+        deleted.restore(deleted.named("photos"));
+
+        photos.awaitReady();
+        try (S3Client s3 = photos.s3("default", server.endpoint())) {
             assertThat(get(s3, "photos", "a")).isEqualTo("content of a");
         }
     }
@@ -237,6 +378,11 @@ class MasterBucketTest extends MasterFixture {
         server.start();
         photos.awaitReady();
         return photos.s3("default", server.endpoint());
+    }
+
+    private void awaitNoServer() {
+        await().until(() -> zone.application(project, ObjectServerNames.NAME) == null
+                && podNames().isEmpty());
     }
 
     private Resource<PersistentVolumeClaim> claim() {

@@ -32,12 +32,14 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.database.Database;
 import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
 import net.statemesh.api.project.Project;
+import net.statemesh.api.volume.Volume;
 import net.statemesh.databases.declaration.AgentContract;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.databases.declaration.Status;
@@ -57,6 +59,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Tag("acceptance")
 class MasterDatabaseTest extends MasterFixture {
     private HttpServer agent;
+    private Resource<Volume> volume;
     private volatile Declaration declared;
     private volatile List<Status.Warning> warnings = List.of();
 
@@ -67,7 +70,7 @@ class MasterDatabaseTest extends MasterFixture {
         database.setSpec(DatabaseSpec.of(DatabaseEngine.POSTGRES));
         zone.admin().resource(database).create();
         var claim = zone.admin().persistentVolumeClaims().inNamespace(project).withName("db-shop");
-        await().until(() -> claim.get() != null);
+        volume = new PlayedDeletedStores(zone.admin(), project).provision("db-shop");
         claim.subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Bound\"}}");
         // The port is fixed, so each agent takes a loopback address of its own.
@@ -93,6 +96,11 @@ class MasterDatabaseTest extends MasterFixture {
             }
         });
         agent.start();
+        connectAgent();
+    }
+
+    private void connectAgent() {
+        String address = agent.getAddress().getAddress().getHostAddress();
         zone.admin()
                 .resource(readyPod("db-shop"))
                 .subresource("status")
@@ -126,8 +134,15 @@ class MasterDatabaseTest extends MasterFixture {
 
             change("deleteBackups", true);
             shop().delete();
+            PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+            deleted.named(repository.bucket());
+            await().until(() -> zone.application(project, ObjectServerNames.NAME) == null
+                    && podNames().isEmpty());
+            deleted.request(deleted.named("shop"), "purge");
+            objects.start();
             await().untilAsserted(() -> {
                 assertThat(shop().get()).isNull();
+                assertThat(volume.require().getSpec().purge()).isTrue();
                 assertThat(zone.admin().secrets().inNamespace(project).list().getItems())
                         .isEmpty();
                 assertThat(zone.admin()
@@ -138,6 +153,51 @@ class MasterDatabaseTest extends MasterFixture {
                         .isEmpty();
             });
         }
+    }
+
+    @Test
+    void aDeletedDatabaseReturnsWithItsVolumeAndItsArchiveButANewPassword(@TempDir Path folder) throws Exception {
+        try (PlayedObjectServer objects = new PlayedObjectServer(zone.admin(), project, folder)) {
+            objects.start();
+            new PlayedBucket(zone.admin(), project, "other").create("{}");
+            Declaration.Repository before =
+                    await().until(() -> declared.backups(), Objects::nonNull).repository();
+            await().until(() -> shop().require().state().backups().url() != null);
+            String password = declared.logins().getFirst().password();
+            PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+            change("deleteBackups", true);
+            shop().delete();
+            await().until(() -> shop().get() == null);
+            declared = null;
+
+            deleted.restore(deleted.named("shop"));
+            var claim =
+                    zone.admin().persistentVolumeClaims().inNamespace(project).withName("db-shop");
+            claim.subresource("status")
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Bound\"}}");
+            connectAgent();
+
+            assertThat(claim.require().getSpec().getVolumeName())
+                    .isEqualTo(volume.require().getMetadata().getName());
+            assertThat(declared.initialized()).isTrue();
+            assertThat(declared.logins().getFirst().password()).isNotEqualTo(password);
+            assertThat(declared.backups().repository())
+                    .extracting(Declaration.Repository::bucket, Declaration.Repository::passphrase)
+                    .containsExactly(before.bucket(), before.passphrase());
+            assertThat(shop().require().getSpec().deleteBackups()).isFalse();
+            assertThat(deleted.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDatabaseWhoseVolumeWasPurgedIsNotRestoredEmpty() {
+        PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+        shop().delete();
+        await().until(() -> shop().get() == null);
+        volume.delete();
+
+        assertThat(deleted.refusal(deleted.named("shop"))).contains("Its volume db-shop was purged");
+        assertThat(shop().get()).isNull();
     }
 
     @Test

@@ -163,6 +163,16 @@ class MasterExternalBucketTest extends MasterFixture {
 
         bucket.patch("{'spec': {'deleteObjects': true}}").awaitGone();
         assertThat(users()).isEqualTo(before);
+
+        PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+        deleted.restore(deleted.named(bucket.name()));
+        assertThat(bucket.awaitReady().bucketName()).isEqualTo(name);
+        try (S3Client s3 = bucket.s3("default", endpoint)) {
+            assertThat(get(s3, name, "folder/a")).isEqualTo("content of folder/a");
+        }
+        bucket.patch("{'spec': {'deleteObjects': true}}").resource().delete();
+        deleted.request(deleted.named(bucket.name()), "purge");
+        await().until(() -> deleted.all().isEmpty());
     }
 
     @Test

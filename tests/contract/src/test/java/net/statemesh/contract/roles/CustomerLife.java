@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Objects;
 import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.contract.StateMeshCommand;
 import net.statemesh.machine.SystemProgram;
+import net.statemesh.zone.PlayedDeletedStores;
 
 /**
  * All that the owner of a project does in it: with StateMesh's command line, and with kubectl what StateMesh has no command for. Nobody
@@ -54,6 +56,7 @@ final class CustomerLife {
         buckets();
         databases();
         fileSystems();
+        deletedStores();
         configuration();
         walls();
         members();
@@ -157,6 +160,15 @@ final class CustomerLife {
         type("files", "update", "played-uploads", "--size", "1Gi", "--no-wait");
         kubectl("get", "filesystems", "--watch", "--request-timeout=1s");
         type("files", "delete", "played-uploads", "--purge", "--yes");
+    }
+
+    private void deletedStores() {
+        String id = new PlayedDeletedStores(zone.admin(), MasterLife.PROJECT)
+                .pretend(StoreKind.DATABASE, "played-gone")
+                .name();
+        type("deleted", "list");
+        kubectl("get", "deletedstores", "--watch", "--request-timeout=1s");
+        kubectl("patch", "deletedstore", id, "--type=merge", "-p", "{\"spec\":{\"purge\":true}}");
     }
 
     /** Applications name Secrets and ConfigMaps, which people make and change with kubectl. */

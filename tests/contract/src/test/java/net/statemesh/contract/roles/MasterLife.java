@@ -389,6 +389,7 @@ final class MasterLife {
     private void removal() {
         new PlayedFileSystems(zone, BESIDE).run();
         new PlayedDatabases(zone, BESIDE).run();
+        new PlayedRestores(zone, BESIDE).run();
         zone.deploy(BESIDE, "played-last", web("web:1").build());
         await().until(() -> zone.application(BESIDE, "played-last").getStatus().phase() == Phase.SERVING);
         admin.resource(pod("played-nobodys")

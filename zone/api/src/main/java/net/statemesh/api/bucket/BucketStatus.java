@@ -65,7 +65,9 @@ public record BucketStatus(
         @JsonPropertyDescription("Whether publicRead, the bucket's policy or an ACL allows requests without a key.")
         Boolean allowsAnonymous,
 
-        @JsonPropertyDescription("The ID under which the object server stores the objects. Absent means the bucket's name.") @Nullable
+        @JsonPropertyDescription(
+                "The ID under which the object server stores the objects. Absent means the bucket's name.")
+        @Nullable
         String dataId) {
     public static final BucketStatus NEW = new BucketStatus(
             Phase.PENDING, null, null, 0L, null, null, null, null, null, null, null, null, null, true, List.of());
@@ -110,11 +112,30 @@ public record BucketStatus(
                 sizeBytes,
                 objects,
                 empty,
-                keys, false, null);
+                keys,
+                false,
+                null);
     }
 
     public BucketStatus withDataId(String id) {
-        return new BucketStatus(phase, reason, message, observedGeneration, refreshed, backend, bucketName, endpoint, internalEndpoint, url, region, sizeBytes, objects, empty, keys, allowsAnonymous, id);
+        return new BucketStatus(
+                phase,
+                reason,
+                message,
+                observedGeneration,
+                refreshed,
+                backend,
+                bucketName,
+                endpoint,
+                internalEndpoint,
+                url,
+                region,
+                sizeBytes,
+                objects,
+                empty,
+                keys,
+                allowsAnonymous,
+                id);
     }
 
     /** Whether the bucket was created in its backend, and so may hold data. */

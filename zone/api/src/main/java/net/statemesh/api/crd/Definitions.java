@@ -26,7 +26,7 @@ public final class Definitions {
             "virtualmachines.yaml",
             "buckets.yaml",
             "databases.yaml",
-"deletedstores.yaml",
+            "deletedstores.yaml",
             "customdomains.yaml");
 
     private Definitions() {}

@@ -43,7 +43,10 @@ public class DeletedStore extends CustomResource<DeletedStoreSpec, DeletedStoreS
     }
 
     public static String nameOf(HasMetadata store) {
-        return nameOf(StoreKind.of(store), store.getMetadata().getName(), store.getMetadata().getUid());
+        return nameOf(
+                StoreKind.of(store),
+                store.getMetadata().getName(),
+                store.getMetadata().getUid());
     }
 
     public String name() {

@@ -8,7 +8,8 @@ import net.statemesh.api.application.Absent;
 /** What is to happen to a deleted store. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record DeletedStoreSpec(
-        @JsonPropertyDescription("If true, the store returns under its name. If the zone refuses, it resets this field and gives the reason in status.message.")
+        @JsonPropertyDescription(
+                "If true, the store returns under its name. If the zone refuses, it resets this field and gives the reason in status.message.")
         Boolean restore,
 
         @JsonPropertyDescription("If true, the data is erased now, instead of at status.eraseAt.")

@@ -27,7 +27,10 @@ public enum StoreKind {
     }
 
     public static StoreKind of(HasMetadata store) {
-        return Stream.of(values()).filter(kind -> kind.type.isInstance(store)).findFirst().orElseThrow();
+        return Stream.of(values())
+                .filter(kind -> kind.type.isInstance(store))
+                .findFirst()
+                .orElseThrow();
     }
 
     public Class<? extends CustomResource<?, ?>> type() {

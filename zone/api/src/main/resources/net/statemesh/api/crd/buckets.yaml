@@ -35,8 +35,9 @@ spec:
           spec:
             properties:
               deleteObjects:
-                description: "If true, deleting the Bucket erases its objects. Otherwise\
-                  \ a deleted Bucket stays until it is empty."
+                description: "If true, the Bucket can be deleted with its objects,\
+                  \ which are erased 7 days later. Otherwise a deleted Bucket stays\
+                  \ until it is empty."
                 type: "boolean"
               keys:
                 description: "The access keys. Removing an entry revokes its key.\
@@ -111,6 +112,10 @@ spec:
               bucketName:
                 description: "The name of the bucket in S3 requests. It is absent\
                   \ until the bucket exists."
+                type: "string"
+              dataId:
+                description: "The ID under which the object server stores the objects.\
+                  \ Absent means the bucket's name."
                 type: "string"
               empty:
                 description: "Whether the bucket held no data when it was last observed."

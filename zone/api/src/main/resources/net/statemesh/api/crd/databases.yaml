@@ -98,7 +98,8 @@ spec:
                 x-kubernetes-int-or-string: true
               deleteBackups:
                 description: "If true, deleting the Database also deletes its passphrase\
-                  \ and its backups in the zone."
+                  \ and its backups in the zone, which are erased with its data 7\
+                  \ days later."
                 type: "boolean"
               engine:
                 default: "postgres"

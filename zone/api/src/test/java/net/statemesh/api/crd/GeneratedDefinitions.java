@@ -90,7 +90,8 @@ final class GeneratedDefinitions {
                         FileSystem.class,
                         VirtualMachine.class,
                         Bucket.class,
-                        Database.class, DeletedStore.class,
+                        Database.class,
+                        DeletedStore.class,
                         CustomDomain.class)
                 .generate();
         Map<String, String> byResource = new TreeMap<>();

@@ -25,6 +25,7 @@ import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.dependents.Dependents;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.Suspension;
@@ -32,6 +33,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.cache.ZoneDependents;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.install.ServicePermissions;
@@ -59,6 +61,7 @@ public final class BucketController implements AutoCloseable {
     private final Supplier<ZoneSettings> settings;
     private final ServiceImages images;
     private final EventRecorder events;
+    private final Retention retention;
     private final AdminClient<ServerReport> servers = new AdminClient<>(ObjectServerNames.PORT, ServerReport.class);
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -68,7 +71,7 @@ public final class BucketController implements AutoCloseable {
     /** What this leader remembers of a project between passes. */
     private final class ProjectState {
         private final String project;
-        private final BucketWriter writer = new BucketWriter(client, events, new BucketHolds());
+        private final BucketWriter writer = new BucketWriter(client, events, retention, new BucketHolds());
         private final ZoneBuckets inZone;
         private boolean hasPermissions;
         private long resyncNanos = System.nanoTime();
@@ -96,12 +99,15 @@ public final class BucketController implements AutoCloseable {
             ZoneCache cache,
             Supplier<ZoneSettings> settings,
             ServiceImages images,
-            EventRecorder events) {
+            EventRecorder events,
+            Retention retention) {
         this.client = client;
         this.cache = cache;
         this.settings = settings;
         this.images = images;
         this.events = events;
+        this.retention = retention;
+        retention.onChange(StoreKind.BUCKET, key -> enqueue(key.namespace()));
         cache.buckets().addEventHandler(ChangeHandler.comparing(this::bucketChanged, this::enqueueProjectOf));
         cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
         cache.services().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
@@ -171,6 +177,7 @@ public final class BucketController implements AutoCloseable {
         List<Bucket> all =
                 ConsistentIndex.read(cache.buckets().getIndexer(), Cache.NAMESPACE_INDEX, state.project).stream()
                         .filter(bucket -> !bucket.isMarkedForDeletion() || bucket.hasFinalizer(Bucket.FINALIZER))
+                        .filter(bucket -> !retention.isBeingRestored(bucket))
                         .sorted(Comparator.comparing(Bucket::name))
                         .toList();
         BucketWriter writer = state.writer;
@@ -189,8 +196,12 @@ public final class BucketController implements AutoCloseable {
             changed.add(state.project);
             return all.isEmpty() ? Optional.empty() : Optional.of(isClosed ? RESYNC : ZoneBuckets.POLL);
         }
-        List<Bucket> admitted = admit(writer, all);
-        if (!admitted.isEmpty()) {
+        List<DeletedBucket> deleted =
+                retention.buckets(state.project).stream().map(DeletedBucket::of).toList();
+        List<DeletedBucket> erasing =
+                deleted.stream().filter(DeletedBucket::isErasing).toList();
+        List<Bucket> admitted = admit(writer, all, deleted.size());
+        if (!admitted.isEmpty() || !erasing.isEmpty()) {
             state.grantPermissions();
         }
         Dependents dependents = project.read();
@@ -200,12 +211,22 @@ public final class BucketController implements AutoCloseable {
         List<Bucket> inZone = having(served, BucketStatus.Backend.ZONE);
         List<Bucket> external = having(served, BucketStatus.Backend.EXTERNAL);
         Duration next = RESYNC;
-        if (inZone.isEmpty()) {
+        if (inZone.isEmpty() && erasing.stream().noneMatch(bucket -> bucket.isOn(BucketStatus.Backend.ZONE))) {
             state.inZone.remove(state::grantPermissions);
         } else {
-            next = state.inZone.reconcile(inZone, settings.get());
+            next = state.inZone.reconcile(
+                    inZone,
+                    deleted.stream()
+                            .filter(bucket -> bucket.isOn(BucketStatus.Backend.ZONE))
+                            .toList(),
+                    settings.get());
         }
-        if (!external.isEmpty() && !new ExternalBuckets(writer).reconcile(state.project, external)) {
+        ExternalBuckets cluster = new ExternalBuckets(writer);
+        boolean isSettled = external.isEmpty() || cluster.reconcile(state.project, external);
+        for (DeletedBucket bucket : erasing) {
+            isSettled &= !bucket.isOn(BucketStatus.Backend.EXTERNAL) || cluster.erase(bucket);
+        }
+        if (!isSettled) {
             changed.add(state.project);
             next = Collections.min(List.of(next, ZoneBuckets.POLL));
         }
@@ -213,7 +234,7 @@ public final class BucketController implements AutoCloseable {
             changed.add(state.project);
             next = Collections.min(List.of(next, ZoneDependents.POLL));
         }
-        return all.isEmpty() ? Optional.empty() : Optional.of(next);
+        return all.isEmpty() && erasing.isEmpty() ? Optional.empty() : Optional.of(next);
     }
 
     /** Nothing is erased with a project: its volume stays restorable, and an external bucket keeps its objects. */
@@ -228,7 +249,7 @@ public final class BucketController implements AutoCloseable {
     }
 
     /** Gives each new bucket a backend, or a status that says why it gets none. */
-    private List<Bucket> admit(BucketWriter writer, List<Bucket> all) {
+    private List<Bucket> admit(BucketWriter writer, List<Bucket> all, int deleted) {
         List<Bucket> admitted = new ArrayList<>();
         all.stream()
                 .filter(bucket -> bucket.state().backend() != null)
@@ -244,6 +265,13 @@ public final class BucketController implements AutoCloseable {
                         bucket,
                         new Obstacle(
                                 Reason.QUOTA_EXCEEDED, "A project can have " + Bucket.MAX_PER_PROJECT + " buckets."));
+            } else if (deleted >= Bucket.MAX_DELETED_PER_PROJECT) {
+                writer.block(
+                        bucket,
+                        new Obstacle(
+                                Reason.QUOTA_EXCEEDED,
+                                "The project has " + deleted
+                                        + " deleted buckets. Erase some with: statemesh deleted purge NAME"));
             } else {
                 boolean isExternal = ExternalSettings.secret(client).isPresent();
                 admitted.add(

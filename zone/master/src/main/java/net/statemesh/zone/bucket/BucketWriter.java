@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.bucket;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import net.statemesh.api.Reason;
@@ -8,6 +9,7 @@ import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactFinalizers;
 import net.statemesh.zone.exact.ExactStatus;
@@ -16,9 +18,10 @@ import net.statemesh.zone.plan.bucket.BucketStatuses;
 import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.IssuedKey;
 import net.statemesh.zone.plan.bucket.Obstacle;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the status and the finalizer of buckets. A write to a Bucket fails if it has changed since it was read. */
-record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds holds) {
+record BucketWriter(KubernetesClient client, EventRecorder events, Retention retention, BucketHolds holds) {
     /** Adds the finalizer, and records the backend. */
     Bucket admit(Bucket bucket, BucketStatus.Backend backend) {
         return write(hold(bucket), BucketStatuses.assigned(bucket, backend));
@@ -32,6 +35,16 @@ record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds h
     /** Removes the finalizer, which completes the Bucket's deletion. */
     void release(Bucket bucket) {
         ExactFinalizers.remove(client, bucket, Bucket.FINALIZER);
+    }
+
+    /** Completes the deletion of a closed bucket whose objects stay, on the given volume if the zone stores them. */
+    void keep(Bucket bucket, @Nullable PersistentVolumeClaim claim) {
+        retention.keep(bucket, claim, null, null);
+        release(bucket);
+    }
+
+    Bucket assignDataId(Bucket bucket, String id) {
+        return write(bucket, bucket.state().withDataId(id));
     }
 
     /** Reports in the status why the bucket does not serve. */
@@ -71,15 +84,11 @@ record BucketWriter(KubernetesClient client, EventRecorder events, BucketHolds h
     }
 
     /**
-     * Call this before erasing objects. The write proves that this master leads, and that it has seen the latest
-     * Bucket.
+     * Call this before closing a deleted bucket. The write proves that this master leads, and that it has seen the latest
+     * Bucket. From then on, nothing holds up the deletion.
      */
-    Bucket confirmErasure(Bucket bucket, Obstacle progress) {
-        Bucket written = write(bucket, BucketStatuses.blocked(bucket, progress));
-        if (!progress.reason().equals(bucket.state().reason())) {
-            events.record(bucket, EventRecorder.NORMAL, progress.reason(), progress.message());
-        }
-        return written;
+    Bucket confirmDeletion(Bucket bucket) {
+        return write(bucket, BucketStatuses.blocked(bucket, Obstacle.CLOSING));
     }
 
     private Bucket write(Bucket bucket, BucketStatus status) {

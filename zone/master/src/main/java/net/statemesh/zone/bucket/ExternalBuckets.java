@@ -14,6 +14,7 @@ import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.zone.cache.ObjectKey;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.plan.bucket.BucketStatuses;
 import net.statemesh.zone.plan.bucket.Credentials;
 import net.statemesh.zone.plan.bucket.ExternalPolicies;
@@ -25,8 +26,8 @@ import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Maintains buckets on the administrator's S3 cluster. Each key is an IAM user whose policy names one bucket. Objects
- * are erased only if the spec sets {@code deleteObjects}. {@code writer.release} removes the finalizer, and
+ * Maintains buckets on the administrator's S3 cluster. Each key is an IAM user whose policy names one bucket. A deleted
+ * bucket is closed, and keeps its objects until its DeletedStore is erased. {@code writer.release} removes the finalizer, and
  * {@code block} reports a problem.
  */
 record ExternalBuckets(BucketWriter writer) {
@@ -188,24 +189,44 @@ record ExternalBuckets(BucketWriter writer) {
             serve(cluster, bucket, secrets, Obstacle.notEmpty(bucket));
             return true;
         }
-        boolean wasLocked = Reason.OBJECTS_LOCKED.equals(bucket.state().reason());
-        Bucket confirmed = writer.confirmErasure(bucket, wasLocked ? Obstacle.LOCKED : Obstacle.ERASING);
-        // Without keys, nothing can be uploaded between the last listing and the deletion.
+        Bucket confirmed = writer.confirmDeletion(bucket);
         revoke(cluster, bucket, Stream.concat(knownKeys(bucket), secrets.keyNames(bucket)));
-        for (int pages = 0; exists && !cluster.isEmpty(name); pages++) {
-            if (!bucket.getSpec().deleteObjects() || pages == MAX_ERASED_PAGES) {
-                return false;
-            }
-            if (!cluster.eraseSome(name)) {
-                writer.block(confirmed, Obstacle.LOCKED);
-                return true;
-            }
+        if (exists && bucket.state().wasProvisioned()) {
+            cluster.configure(name, BucketSpec.of(false));
+            writer.keep(confirmed, null);
+            return true;
         }
-        if (exists) {
+        if (exists && cluster.isEmpty(name)) {
             cluster.delete(name);
         }
         writer.release(confirmed);
         return true;
+    }
+
+    /** Returns false if the bucket needs another pass soon. */
+    boolean erase(DeletedBucket deleted) {
+        String name = ExternalPolicies.bucketName(deleted.bucket());
+        Retention retention = writer.retention();
+        return attempt(
+                deleted.bucket(),
+                cluster -> {
+                    boolean exists = cluster.exists(name);
+                    for (int pages = 0; exists && !cluster.isEmpty(name); pages++) {
+                        if (pages == MAX_ERASED_PAGES) {
+                            return false;
+                        }
+                        if (!cluster.eraseSome(name)) {
+                            retention.postponeForLock(deleted.store());
+                            return true;
+                        }
+                    }
+                    if (exists) {
+                        cluster.delete(name);
+                    }
+                    retention.forget(deleted.store());
+                    return true;
+                },
+                (_, obstacle) -> retention.explain(deleted.store(), obstacle.message()));
     }
 
     private static Stream<String> knownKeys(Bucket bucket) {

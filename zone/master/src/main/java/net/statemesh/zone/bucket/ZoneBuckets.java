@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.bucket;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.ZoneSettings;
@@ -89,11 +91,21 @@ final class ZoneBuckets {
     }
 
     /** Returns the time until the next pass. */
-    Duration reconcile(List<Bucket> buckets, ZoneSettings zone) throws InterruptedException {
+    Duration reconcile(List<Bucket> buckets, List<DeletedBucket> allDeleted, ZoneSettings zone)
+            throws InterruptedException {
         settled = null;
         ServerVolume volume = new ServerVolume(writer.client(), project);
+        List<DeletedBucket> deleted = onThisVolume(allDeleted);
+        if (buckets.isEmpty() && deleted.stream().noneMatch(DeletedBucket::isErasing)) {
+            return SOON;
+        }
+        if (buckets.isEmpty() && isPausedWithNothingToKeep(deleted)) {
+            volume.markEmpty(true);
+            deleted.forEach(bucket -> writer.retention().forget(bucket.store()));
+            return SOON;
+        }
         if (!workload.application().map(ServerBlueprint::isServer).orElse(true)) {
-            return withoutServer(buckets, NAME_TAKEN, volume);
+            return withoutServer(buckets, NAME_TAKEN);
         }
         ServerWorkload.Credentials credentials = workload.credentials();
         hasToken = true;
@@ -102,20 +114,42 @@ final class ZoneBuckets {
         Optional<InetAddress> address = workload.readyAddress();
         Optional<String> internalEndpoint = workload.internalEndpoint();
         if (address.isEmpty() || internalEndpoint.isEmpty()) {
-            return withoutServer(buckets, obstacle.orElseGet(this::serverObstacle), volume);
+            return withoutServer(buckets, obstacle.orElseGet(this::serverObstacle));
         }
         Function<Bucket, BucketAddress> addresses = bucket ->
                 new BucketAddress(bucket.name(), zone.httpsUrl(host), internalEndpoint.get(), ServerDeclaration.REGION);
         AdminClient.Target server = new AdminClient.Target(address.get(), credentials.token());
         try {
-            return new Pass(buckets, volume, server, host, addresses, obstacle).run();
+            return new Pass(buckets, deleted, volume, server, host, addresses, obstacle).run();
         } catch (IOException e) {
             Obstacle silent = Obstacle.server("The object server does not respond as expected: " + e.getMessage());
-            return withoutServer(buckets, obstacle.orElse(silent), volume);
+            return withoutServer(buckets, obstacle.orElse(silent));
         }
     }
 
-    /** Removes the server of a project that has no buckets. A volume that may hold data stays. */
+    /** A volume that was deleted or replaced has taken its deleted buckets with it, so nothing is left to erase of those. */
+    private List<DeletedBucket> onThisVolume(List<DeletedBucket> deleted) {
+        PersistentVolumeClaim claim = deleted.isEmpty() ? null : claim();
+        List<DeletedBucket> present = new ArrayList<>();
+        for (DeletedBucket bucket : deleted) {
+            if (claim != null && bucket.isOn(claim)) {
+                present.add(bucket);
+            } else if (bucket.isErasing()) {
+                writer.retention().forget(bucket.store());
+            }
+        }
+        return present;
+    }
+
+    /** A paused project cannot run a server, but must be able to stop paying for the volume. */
+    private boolean isPausedWithNothingToKeep(List<DeletedBucket> deleted) {
+        return serverObstacle().isPause()
+                && deleted.stream()
+                        .allMatch(each ->
+                                each.isErasing() && !each.bucket().getSpec().objectLock());
+    }
+
+    /** Removes the server of a project that has no buckets. A volume that may hold data, also of deleted ones, stays. */
     void remove(Runnable grantPermissions) {
         settled = null;
         declared = null;
@@ -182,39 +216,34 @@ final class ZoneBuckets {
                 : cause;
     }
 
-    private Duration withoutServer(List<Bucket> buckets, Obstacle obstacle, ServerVolume volume) {
-        // A paused project cannot run a server, but must be able to stop paying for the volume.
-        boolean dropsVolume = obstacle.isPause() && buckets.stream().allMatch(ZoneBuckets::mayBeDropped);
-        if (dropsVolume) {
-            volume.markEmpty(true);
-        }
+    private Duration withoutServer(List<Bucket> buckets, Obstacle obstacle) {
         for (Bucket bucket : buckets) {
             boolean hasNoData = !bucket.state().wasProvisioned()
                     || (obstacle.equals(VOLUME_MISSING) && bucket.getSpec().deleteObjects());
-            if (bucket.isMarkedForDeletion() && (hasNoData || dropsVolume)) {
+            if (bucket.isMarkedForDeletion() && hasNoData) {
                 writer.release(bucket);
+            } else if (bucket.isMarkedForDeletion() && bucket.getSpec().deleteObjects() && obstacle.isPause()) {
+                // No server runs that could accept the bucket's keys.
+                writer.keep(bucket, claim());
             } else {
-                writer.block(bucket, isLocked(bucket) ? Obstacle.LOCKED : obstacle);
+                writer.block(bucket, obstacle);
             }
         }
         return POLL;
     }
 
-    private static boolean mayBeDropped(Bucket bucket) {
-        return bucket.isMarkedForDeletion()
-                && bucket.state().wasProvisioned()
-                && bucket.getSpec().deleteObjects()
-                && !bucket.getSpec().objectLock()
-                && !isLocked(bucket);
-    }
-
-    private static boolean isLocked(Bucket bucket) {
-        return Reason.OBJECTS_LOCKED.equals(bucket.state().reason());
+    private @Nullable PersistentVolumeClaim claim() {
+        return writer.client()
+                .persistentVolumeClaims()
+                .inNamespace(project)
+                .withName(ObjectServerNames.NAME)
+                .get();
     }
 
     /** One exchange with a running server. */
     private final class Pass {
         private final List<Bucket> buckets;
+        private final List<DeletedBucket> deleted;
         private final ServerVolume volume;
         private final AdminClient.Target server;
         private final String host;
@@ -223,12 +252,14 @@ final class ZoneBuckets {
 
         Pass(
                 List<Bucket> buckets,
+                List<DeletedBucket> deleted,
                 ServerVolume volume,
                 AdminClient.Target server,
                 String host,
                 Function<Bucket, BucketAddress> addresses,
                 Optional<Obstacle> obstacle) {
-            this.buckets = buckets;
+            this.buckets = new ArrayList<>(buckets);
+            this.deleted = deleted;
             this.volume = volume;
             this.server = server;
             this.host = host;
@@ -238,16 +269,28 @@ final class ZoneBuckets {
 
         Duration run() throws IOException, InterruptedException {
             ServerReport before = servers.status(server);
+            Set<String> deletedIds =
+                    deleted.stream().map(each -> each.bucket().dataId()).collect(Collectors.toSet());
+            buckets.replaceAll(
+                    bucket -> bucket.state().wasProvisioned() || bucket.state().dataId() != null
+                            ? bucket
+                            : writer.assignDataId(bucket, before.dataIdFor(bucket, deletedIds)));
             List<IssuedKey> keys = issueKeys(before);
-            for (Bucket bucket : buckets) {
-                if (Treatment.of(bucket, before) == Treatment.ERASE) {
-                    boolean isLocked = before.of(bucket)
-                            .filter(ServerReport.StoredBucket::isLocked)
-                            .isPresent();
-                    writer.confirmErasure(bucket, isLocked ? Obstacle.LOCKED : Obstacle.ERASING);
-                }
-            }
-            ServerDeclaration wanted = ServerDeclaration.of(host, buckets, keys, before);
+            buckets.replaceAll(bucket ->
+                    Treatment.of(bucket, before) == Treatment.CLOSE ? writer.confirmDeletion(bucket) : bucket);
+            // Data that a Bucket has is never erased.
+            List<DeletedBucket> erasing = deleted.stream()
+                    .filter(DeletedBucket::isErasing)
+                    .filter(each -> buckets.stream()
+                            .noneMatch(bucket ->
+                                    bucket.dataId().equals(each.bucket().dataId())))
+                    .toList();
+            ServerDeclaration wanted = ServerDeclaration.of(
+                    host,
+                    buckets,
+                    keys,
+                    erasing.stream().map(DeletedBucket::bucket).toList(),
+                    before);
             volume.markEmpty(wanted.buckets().isEmpty() && before.buckets().isEmpty());
             ServerReport after = before;
             // The server checks object locks when it gets a declaration.
@@ -259,8 +302,19 @@ final class ZoneBuckets {
             Optional<Obstacle> full = volume.grow(
                     after,
                     VolumeGrowth.limitBytes(
-                            buckets.stream().map(Bucket::getSpec).toList()));
-            boolean isSettled = true;
+                            Stream.concat(buckets.stream(), deleted.stream().map(DeletedBucket::bucket))
+                                    .map(Bucket::getSpec)
+                                    .toList()));
+            boolean isSettled = erasing.isEmpty();
+            for (DeletedBucket each : erasing) {
+                if (before.of(each.bucket()).isEmpty()) {
+                    writer.retention().forget(each.store());
+                } else if (after.of(each.bucket())
+                        .filter(ServerReport.StoredBucket::isLocked)
+                        .isPresent()) {
+                    writer.retention().postponeForLock(each.store());
+                }
+            }
             for (Bucket bucket : buckets) {
                 isSettled &= conclude(bucket, Treatment.of(bucket, before), after, keys, obstacle.or(() -> full));
             }
@@ -304,8 +358,12 @@ final class ZoneBuckets {
                 writer.release(bucket);
                 return true;
             }
-            if (treatment != Treatment.SERVE) {
-                return stored != null && stored.isLocked() && isLocked(bucket);
+            if (treatment == Treatment.KEEP) {
+                writer.keep(bucket, claim());
+                return true;
+            }
+            if (treatment == Treatment.CLOSE) {
+                return false;
             }
             boolean isRouted = workload.application()
                     .filter(application -> ServerBlueprint.routes(application, host, bucket))

@@ -32,6 +32,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.database.Database;
+import net.statemesh.api.deleted.DeletedStore;
 import net.statemesh.api.domain.CustomDomain;
 import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.node.OpenTerms;
@@ -74,6 +75,7 @@ public final class ZoneCache implements AutoCloseable {
     private final SharedIndexInformer<VirtualMachine> machines;
     private final SharedIndexInformer<Bucket> buckets;
     private final SharedIndexInformer<Database> databases;
+    private final SharedIndexInformer<DeletedStore> deletedStores;
     private final SharedIndexInformer<Project> projects;
     private final SharedIndexInformer<FileSystem> fileSystems;
     private final SharedIndexInformer<Pod> pods;
@@ -112,6 +114,7 @@ public final class ZoneCache implements AutoCloseable {
         machines = prepare(client.resources(VirtualMachine.class).inAnyNamespace());
         buckets = prepare(client.resources(Bucket.class).inAnyNamespace());
         databases = prepare(client.resources(Database.class).inAnyNamespace());
+        deletedStores = prepare(client.resources(DeletedStore.class).inAnyNamespace());
         runs = prepare(client.resources(Run.class).inAnyNamespace());
         runs.addIndexers(Map.of(BY_APPLICATION, run -> List.of(applicationKey(run))));
         projects = prepare(client.resources(Project.class));
@@ -178,6 +181,10 @@ public final class ZoneCache implements AutoCloseable {
 
     public SharedIndexInformer<Database> databases() {
         return databases;
+    }
+
+    public SharedIndexInformer<DeletedStore> deletedStores() {
+        return deletedStores;
     }
 
     public SharedIndexInformer<Project> projects() {
@@ -377,6 +384,7 @@ public final class ZoneCache implements AutoCloseable {
                 machines,
                 buckets,
                 databases,
+                deletedStores,
                 projects,
                 fileSystems,
                 pods,

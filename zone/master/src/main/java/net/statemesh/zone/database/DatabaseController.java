@@ -29,6 +29,7 @@ import net.statemesh.api.database.Database;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
+import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.project.Suspension;
 import net.statemesh.databases.declaration.AgentContract;
 import net.statemesh.databases.declaration.Declaration;
@@ -39,6 +40,7 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.cache.ZoneDependents;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.event.EventRecorder;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.exact.ExactFinalizers;
@@ -78,6 +80,7 @@ public final class DatabaseController implements AutoCloseable {
     private final ZoneCache cache;
     private final ServiceImages images;
     private final EventRecorder events;
+    private final Retention retention;
     private final String actor;
     private final Clock clock;
     private final AdminClient<Status> agents = new AdminClient<>(AgentContract.ADMIN_PORT, Status.class);
@@ -95,12 +98,14 @@ public final class DatabaseController implements AutoCloseable {
             ZoneCache cache,
             ServiceImages images,
             EventRecorder events,
+            Retention retention,
             String actor,
             Clock clock) {
         this.client = client;
         this.cache = cache;
         this.images = images;
         this.events = events;
+        this.retention = retention;
         this.actor = actor;
         this.clock = clock;
         cache.databases()
@@ -108,6 +113,7 @@ public final class DatabaseController implements AutoCloseable {
         cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
         cache.buckets().addEventHandler(ChangeHandler.comparing(this::bucketChanged, this::partChanged));
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, this::podChanged));
+        retention.onChange(StoreKind.DATABASE, this::enqueue);
         parts.keep(agents);
         parts.keep(Workers.start("database", WORKERS, queue, this::reconcile));
     }
@@ -160,7 +166,9 @@ public final class DatabaseController implements AutoCloseable {
 
     private void reconcile(ObjectKey key) throws InterruptedException {
         Database cached = cache.databases().getIndexer().getByKey(key.toString());
-        if (cached == null || (cached.isMarkedForDeletion() && !cached.hasFinalizer(Database.FINALIZER))) {
+        if (cached == null
+                || retention.isBeingRestored(cached)
+                || (cached.isMarkedForDeletion() && !cached.hasFinalizer(Database.FINALIZER))) {
             lastEventNanos.remove(key);
             written.remove(key);
             return;
@@ -279,6 +287,7 @@ public final class DatabaseController implements AutoCloseable {
             case DatabaseStep.Write(HasMetadata object) ->
                 client.resource(object).update();
             case DatabaseStep.Delete(HasMetadata object) -> ExactDeletion.delete(client, object);
+            case DatabaseStep.Keep keep -> retention.keep(database, keep.claim(), keep.bucket(), keep.passphrase());
             case DatabaseStep.Erase(Bucket bucket) -> {
                 patchSpec(bucket, Map.of("deleteObjects", true));
                 ExactDeletion.delete(client, bucket);

@@ -29,6 +29,7 @@ import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.dependents.Dependents;
 import net.statemesh.api.files.FileSystem;
@@ -40,6 +41,7 @@ import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.cache.ZoneDependents;
+import net.statemesh.zone.deleted.Retention;
 import net.statemesh.zone.exact.ExactFinalizers;
 import net.statemesh.zone.exact.ExactStatus;
 import net.statemesh.zone.image.ServiceImages;
@@ -62,6 +64,8 @@ public final class FileSystemController implements AutoCloseable {
      */
     private static final Duration SECRET_INTERVAL = Duration.ofSeconds(30);
 
+    private static final Duration REMOVAL_POLL = Duration.ofMillis(500);
+
     private static final int PASSPHRASE_BYTES = 24;
     private static final Comparator<ObjectMeta> OLDEST_FIRST =
             Comparator.comparing(ObjectMeta::getCreationTimestamp).thenComparing(ObjectMeta::getName);
@@ -69,17 +73,20 @@ public final class FileSystemController implements AutoCloseable {
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final ServiceImages images;
+    private final Retention retention;
     private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
     private final SecureRandom random = new SecureRandom();
     private final Parts parts = new Parts();
 
-    public FileSystemController(KubernetesClient client, ZoneCache cache, ServiceImages images) {
+    public FileSystemController(KubernetesClient client, ZoneCache cache, ServiceImages images, Retention retention) {
         this.client = client;
         this.cache = cache;
         this.images = images;
+        this.retention = retention;
+        retention.onChange(StoreKind.FILE_SYSTEM, queue::add);
         cache.fileSystems().addEventHandler(ChangeHandler.of(changed -> queue.add(ObjectKey.of(changed)), _ -> {}));
         cache.applications().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
-        cache.buckets().addEventHandler(ChangeHandler.of(this::partChanged, this::partChanged));
+        cache.buckets().addEventHandler(ChangeHandler.of(this::partChanged, this::bucketGone));
         cache.pods().addEventHandler(ChangeHandler.of(this::podChanged, _ -> {}));
         parts.keep(Workers.start("file-system", 1, queue, this::reconcile));
     }
@@ -91,6 +98,15 @@ public final class FileSystemController implements AutoCloseable {
         }
     }
 
+    /** The bucket of a deleted file system has no label, and a new one may wait for its name. */
+    private void bucketGone(Bucket bucket) {
+        String prefix = FileSystemNames.service("");
+        if (bucket.name().startsWith(prefix)) {
+            queue.add(new ObjectKey(
+                    bucket.getMetadata().getNamespace(), bucket.name().substring(prefix.length())));
+        }
+    }
+
     private void podChanged(Pod pod) {
         Optional.ofNullable(cache.applications().getIndexer().getByKey(ZoneCache.applicationKey(pod)))
                 .ifPresent(this::partChanged);
@@ -98,7 +114,9 @@ public final class FileSystemController implements AutoCloseable {
 
     private void reconcile(ObjectKey key) {
         FileSystem found = cache.fileSystems().getIndexer().getByKey(key.toString());
-        if (found == null || (found.isMarkedForDeletion() && !found.hasFinalizer(Finalizers.FILE_SYSTEM))) {
+        if (found == null
+                || retention.isBeingRestored(found)
+                || (found.isMarkedForDeletion() && !found.hasFinalizer(Finalizers.FILE_SYSTEM))) {
             return;
         }
         ZoneDependents project = new ZoneDependents(client, cache, key.namespace());
@@ -111,7 +129,19 @@ public final class FileSystemController implements AutoCloseable {
         }
     }
 
+    private void remove(FileSystem fileSystem, Dependents dependents) {
+        if (!hasBeenReady(fileSystem) || new FileSystemRemoval(retention, fileSystem).advance(dependents)) {
+            ExactFinalizers.remove(client, fileSystem, Finalizers.FILE_SYSTEM);
+        } else {
+            queue.addAfter(ObjectKey.of(fileSystem), REMOVAL_POLL);
+        }
+    }
+
     private void reconcile(FileSystem fileSystem, Dependents dependents) {
+        if (retention.isKept(fileSystem)) {
+            remove(fileSystem, dependents);
+            return;
+        }
         ObjectKey key = ObjectKey.of(fileSystem);
         String project = fileSystem.getMetadata().getNamespace();
         String name = fileSystem.getMetadata().getName();
@@ -134,7 +164,7 @@ public final class FileSystemController implements AutoCloseable {
                 ? dependents.ofFileSystem(name)
                 : List.of();
         if (fileSystem.isMarkedForDeletion() && users.isEmpty()) {
-            ExactFinalizers.remove(client, fileSystem, Finalizers.FILE_SYSTEM);
+            remove(fileSystem, dependents);
             return;
         }
         switch (folderTaken(fileSystem, dependents).orElseGet(planner::next)) {
@@ -229,7 +259,7 @@ public final class FileSystemController implements AutoCloseable {
             return new ZoneBucket.Missing();
         }
         if (!fileSystem.equals(Absent.map(bucket.getMetadata().getLabels()).get(FileSystemNames.LABEL))) {
-            return new ZoneBucket.Foreign();
+            return bucket.isMarkedForDeletion() ? new ZoneBucket.Leaving() : new ZoneBucket.Foreign();
         }
         BucketStatus status = bucket.getStatus();
         Secret secret = status != null && status.phase() == BucketStatus.Phase.READY

@@ -27,7 +27,7 @@ public final class ServicePermissions {
                 NAME,
                 Roles.rule("", "secrets", "get", "list", "create", "update", "delete"),
                 Roles.rule("", "persistentvolumeclaims", "delete"),
-                // to purge the empty volumes of a virtual machine whose image was rejected
+                // to purge the volumes of deleted stores, and those of a virtual machine whose image was rejected
                 Roles.rule(ApiGroup.GROUP, "volumes", "patch"));
     }
 

@@ -41,7 +41,8 @@ public final class BucketStatuses {
                         .filter(key -> key.bucket().equals(bucket.name()))
                         .map(IssuedKey::status)
                         .toList(),
-                content.allowsAnonymous());
+                content.allowsAnonymous(),
+                bucket.state().dataId());
     }
 
     /** Adds that a change waits for dependents, unless the status already says why the bucket does not serve. */
@@ -63,7 +64,8 @@ public final class BucketStatuses {
                 status.objects(),
                 status.empty(),
                 status.keys(),
-                status.allowsAnonymous());
+                status.allowsAnonymous(),
+                status.dataId());
     }
 
     /** For a bucket that does not serve. It keeps its last known address, size and keys. */
@@ -96,6 +98,7 @@ public final class BucketStatuses {
                 last.objects(),
                 last.empty(),
                 last.keys(),
-                last.allowsAnonymous());
+                last.allowsAnonymous(),
+                last.dataId());
     }
 }

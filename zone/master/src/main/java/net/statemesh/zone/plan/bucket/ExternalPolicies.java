@@ -34,9 +34,12 @@ public final class ExternalPolicies {
 
     private ExternalPolicies() {}
 
-    /** The API server chooses the UID, so a project can neither select nor inherit another bucket of the cluster. */
+    /**
+     * The API server chooses the UID, and only the master writes the status, so a project can neither select nor inherit another bucket of the cluster.
+     */
     public static String bucketName(Bucket bucket) {
-        return bucket.name() + "-" + id(bucket);
+        String stored = bucket.state().bucketName();
+        return stored == null ? bucket.name() + "-" + id(bucket) : stored;
     }
 
     public static String userName(Bucket bucket, String key) {

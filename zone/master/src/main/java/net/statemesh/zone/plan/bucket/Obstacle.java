@@ -12,18 +12,14 @@ import net.statemesh.api.dependents.Dependent;
  * @param reason one of {@link net.statemesh.api.Reason}
  */
 public record Obstacle(String reason, String message) {
-    public static final Obstacle ERASING = new Obstacle(Reason.DELETING, "The objects are being erased.");
+    public static final Obstacle CLOSING =
+            new Obstacle(Reason.DELETING, "The keys and the public access are being revoked.");
 
     public static final Obstacle SUSPENDED =
             new Obstacle(Reason.PROJECT_SUSPENDED, "The zone's administrator has suspended the project.");
 
     public static final Obstacle NO_PROJECT = new Obstacle(
             Reason.INVALID, "The namespace is not a project. Create one with: statemesh projects create NAME");
-
-    public static final Obstacle LOCKED = new Obstacle(
-            Reason.OBJECTS_LOCKED,
-            "Object lock protects some objects, so the bucket is closed and is erased when their protection ends."
-                    + " To open it again, repeat the deletion without --force.");
 
     public static final Obstacle POLICY_KEY_MISSING = new Obstacle(
             Reason.POLICY_KEY_MISSING,
@@ -38,7 +34,7 @@ public record Obstacle(String reason, String message) {
     public static Obstacle notEmpty(Bucket bucket) {
         return new Obstacle(
                 Reason.BUCKET_NOT_EMPTY,
-                "The bucket still has data, and serves it. Delete its objects, or erase them with: statemesh buckets delete "
+                "The bucket still has data, and serves it. Delete its objects, or delete them with it: statemesh buckets delete "
                         + bucket.name() + " --force");
     }
 

@@ -10,8 +10,7 @@ import net.statemesh.api.bucket.BucketSpec;
 
 /**
  * The buckets and keys of an object server, in the form of its admin API. The server identifies a bucket's data by
- * {@code uid}. That is the bucket's name here, so that a Bucket finds its objects in a restored volume, also in another
- * zone.
+ * {@code uid}, which is {@link Bucket#dataId}.
  */
 public record ServerDeclaration(
         long generation,
@@ -40,8 +39,13 @@ public record ServerDeclaration(
         }
     }
 
-    /** Returns the declaration for the server's current generation. */
-    public static ServerDeclaration of(String host, List<Bucket> buckets, List<IssuedKey> keys, ServerReport report) {
+    /**
+     * Returns the declaration for the server's current generation.
+     *
+     * @param erased the deleted buckets whose time is over
+     */
+    public static ServerDeclaration of(
+            String host, List<Bucket> buckets, List<IssuedKey> keys, List<Bucket> erased, ServerReport report) {
         List<Entry> served = buckets.stream()
                 .filter(bucket -> Treatment.of(bucket, report) == Treatment.SERVE)
                 .map(ServerDeclaration::entry)
@@ -56,9 +60,9 @@ public record ServerDeclaration(
                                 served.stream().anyMatch(entry -> entry.name().equals(key.bucket())))
                         .map(ServerDeclaration::key)
                         .toList(),
-                buckets.stream()
-                        .filter(bucket -> Treatment.of(bucket, report) == Treatment.ERASE)
-                        .map(Bucket::name)
+                erased.stream()
+                        .filter(bucket -> report.of(bucket).isPresent())
+                        .map(Bucket::dataId)
                         .toList());
     }
 
@@ -71,7 +75,7 @@ public record ServerDeclaration(
         BucketSpec spec = bucket.getSpec();
         return new Entry(
                 bucket.name(),
-                bucket.name(),
+                bucket.dataId(),
                 spec.quota() == null ? 0 : Math.max(1, Quantities.bytes(spec.quota())),
                 Absent.or(spec.maxObjects(), 0L),
                 spec.versioning(),

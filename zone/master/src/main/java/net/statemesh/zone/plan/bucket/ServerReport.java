@@ -2,8 +2,13 @@
 package net.statemesh.zone.plan.bucket;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 
@@ -33,6 +38,14 @@ public record ServerReport(
             return bytes == 0 && objects == 0;
         }
 
+        boolean isActive() {
+            return "Active".equals(state);
+        }
+
+        boolean isBeingErased() {
+            return "Deleting".equals(state);
+        }
+
         public boolean isLocked() {
             return "Locked".equals(state);
         }
@@ -40,7 +53,23 @@ public record ServerReport(
 
     public Optional<StoredBucket> of(Bucket bucket) {
         return buckets.stream()
-                .filter(stored -> bucket.name().equals(stored.uid()))
+                .filter(stored -> bucket.dataId().equals(stored.uid()))
                 .findFirst();
+    }
+
+    /**
+     * Chooses the ID of a new bucket's data, which is never that of a deleted bucket. It takes over the data that a
+     * restored volume has under its name: the one that was serving, or else the newest.
+     */
+    public String dataIdFor(Bucket bucket, Set<String> deletedIds) {
+        String unique = bucket.name() + "."
+                + HexFormat.of().formatHex(Hostnames.digest(bucket.getMetadata().getUid()), 0, 4);
+        return buckets.reversed().stream()
+                .filter(stored ->
+                        String.valueOf(stored.uid()).matches(Pattern.quote(bucket.name()) + "(\\.[0-9a-f]{8})?"))
+                .filter(stored -> !stored.isBeingErased() && !deletedIds.contains(stored.uid()))
+                .max(Comparator.comparing(StoredBucket::isActive))
+                .map(StoredBucket::uid)
+                .orElse(deletedIds.contains(bucket.name()) ? unique : bucket.name());
     }
 }

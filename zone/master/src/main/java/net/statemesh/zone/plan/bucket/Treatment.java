@@ -9,12 +9,10 @@ public enum Treatment {
      * The bucket serves requests. So does a deleted one that still has objects, unless {@code deleteObjects} is set.
      */
     SERVE,
-    /**
-     * The bucket is deleted and looks empty. It stops serving first, so that no upload can arrive before it is erased.
-     */
+    /** The bucket is deleted, and its keys and public access end before the Bucket goes. */
     CLOSE,
-    /** The server erases the deleted bucket's data. */
-    ERASE,
+    /** The deleted bucket is closed, and a DeletedStore takes its data over. */
+    KEEP,
     /** The server has nothing of the deleted bucket, so the Bucket can go. */
     RELEASE;
 
@@ -26,12 +24,12 @@ public enum Treatment {
         if (stored == null) {
             return RELEASE;
         }
-        if (bucket.getSpec().deleteObjects() || "Deleting".equals(stored.state())) {
-            return ERASE;
+        if (stored.isBeingErased()) {
+            return CLOSE;
         }
-        if (!stored.isEmpty()) {
+        if (!stored.isEmpty() && !bucket.getSpec().deleteObjects()) {
             return SERVE;
         }
-        return "Undeclared".equals(stored.state()) ? ERASE : CLOSE;
+        return stored.isActive() ? CLOSE : KEEP;
     }
 }

@@ -103,7 +103,7 @@ record Archives(DatabaseObservation seen) {
         String name = Absent.or(restore.database(), "");
         Optional<Database> live = seen.project().databases().stream()
                 .filter(other -> !other.name().equals(seen.name()))
-                .filter(other -> other.name().equals(name) || archiveOf(other).equals(name))
+                .filter(other -> other.name().equals(name) || other.archive().equals(name))
                 .findFirst();
         if (time == null
                 && live.filter(source -> source.state().phase() == DatabaseStatus.Phase.READY)
@@ -121,7 +121,7 @@ record Archives(DatabaseObservation seen) {
     /** Of several deleted databases with this name, the newest is meant. */
     private Repository stored(String name, Optional<Database> live) throws Blocked {
         Optional<Secret> found = live.isPresent()
-                ? seen.project().secret(archiveOf(live.get()))
+                ? seen.project().secret(live.get().archive())
                 : seen.project().archives().stream()
                         .filter(secret -> name.equals(secret.getMetadata().getName())
                                 || name.equals(ObjectMetadata.labels(secret).get(DatabaseNames.LABEL)))
@@ -200,9 +200,5 @@ record Archives(DatabaseObservation seen) {
     /** An entry that was read from a file often ends with a line break. */
     private static String entry(@Nullable Secret secret, String key) {
         return SecretData.entry(secret, key).strip();
-    }
-
-    private static String archiveOf(Database database) {
-        return DatabaseNames.archive(database.name(), database.getMetadata().getUid());
     }
 }

@@ -75,7 +75,7 @@ public record DatabaseObservation(
     }
 
     String archive() {
-        return DatabaseNames.archive(name(), uid());
+        return database.archive();
     }
 
     Optional<Status> report() {

@@ -2,6 +2,7 @@
 package net.statemesh.zone.plan.database;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +13,7 @@ import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.dependents.Dependent;
@@ -50,18 +52,21 @@ record DatabaseRemoval(DatabaseObservation seen) {
         }
         List<DatabaseStep> steps = new ArrayList<>();
         PersistentVolumeClaim claim = seen.claim();
+        Optional<ServerSecret> stored = ServerSecret.of(seen.database(), seen.project());
+        Archives archives = new Archives(seen);
+        boolean deletesArchive = seen.spec().deleteBackups()
+                || (!archives.wasInUse() && stored.map(ServerSecret::repository).isEmpty());
+        Optional<Bucket> bucket =
+                seen.project().bucket(seen.archive()).filter(seen::isPart).filter(_ -> deletesArchive);
+        if (seen.database().state().hasBeenReady()) {
+            Optional<Secret> passphrase = seen.project().secret(seen.archive()).filter(_ -> deletesArchive);
+            steps.add(new DatabaseStep.Keep(claim, bucket.orElse(null), passphrase.orElse(null)));
+        }
         if (claim != null && (seen.createdClaim() || seen.database().state().hasBeenReady())) {
             steps.add(new DatabaseStep.Delete(claim));
         }
-        Optional<ServerSecret> stored = ServerSecret.of(seen.database(), seen.project());
-        Archives archives = new Archives(seen);
-        if (seen.spec().deleteBackups()
-                || (!archives.wasInUse() && stored.map(ServerSecret::repository).isEmpty())) {
-            seen.project()
-                    .bucket(seen.archive())
-                    .filter(seen::isPart)
-                    .map(DatabaseStep.Erase::new)
-                    .ifPresent(steps::add);
+        if (deletesArchive) {
+            bucket.map(DatabaseStep.Erase::new).ifPresent(steps::add);
             deletion(seen.archive()).ifPresent(steps::add);
         } else {
             // The server's Secret may have the last copy of the passphrase.

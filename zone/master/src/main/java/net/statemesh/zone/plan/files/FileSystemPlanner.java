@@ -123,7 +123,7 @@ public record FileSystemPlanner(
         FileSystemSpec spec = fileSystem.getSpec();
         FileSystemSpec.OwnBucket own = spec.bucket();
         boolean isNew = own == null && !spec.rebuild() && !previous().hasBeenReady();
-        if (keys == null && isNew && bucket instanceof ZoneBucket.Missing) {
+        if (keys == null && isNew && (bucket instanceof ZoneBucket.Missing || bucket instanceof ZoneBucket.Leaving)) {
             return new FileSystemStep.GeneratePassphrase();
         }
         Map<String, String> given = Absent.map(keys);
@@ -146,6 +146,7 @@ public record FileSystemPlanner(
                         : failed(Reason.INVALID, "The bucket '" + service() + "' does not exist.");
             case ZoneBucket.Foreign() ->
                 failed(Reason.INVALID, "The project already has a bucket named '" + service() + "'.");
+            case ZoneBucket.Leaving() -> waiting(null, "An earlier bucket named '" + service() + "' is being deleted.");
             case ZoneBucket.NotReady(String message) ->
                 waiting(null, ("The bucket '" + service() + "' is not ready. " + message).strip());
             case ZoneBucket.Ready ready ->

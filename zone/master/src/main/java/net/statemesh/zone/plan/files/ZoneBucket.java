@@ -8,6 +8,9 @@ public sealed interface ZoneBucket {
     /** A Bucket has the name, but was not created for this file system. */
     record Foreign() implements ZoneBucket {}
 
+    /** Such a Bucket is being deleted. */
+    record Leaving() implements ZoneBucket {}
+
     record NotReady(String message) implements ZoneBucket {}
 
     /** The URL is the one at which pods of the project reach the bucket. */

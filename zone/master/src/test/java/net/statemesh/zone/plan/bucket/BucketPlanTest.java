@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Application;
@@ -37,18 +39,52 @@ class BucketPlanTest {
             true,  false, Active,     9, 0, SERVE
             true,  false, Active,     0, 0, CLOSE
             true,  false, Undeclared, 9, 1, SERVE
-            true,  false, Undeclared, 0, 0, ERASE
+            true,  false, Undeclared, 0, 0, KEEP
             true,  false, Locked,     9, 1, SERVE
-            true,  false, Deleting,   9, 1, ERASE
-            true,  true,  Active,     9, 1, ERASE
-            true,  true,  Locked,     9, 1, ERASE
+            true,  false, Deleting,   9, 1, CLOSE
+            true,  true,  Active,     9, 1, CLOSE
+            true,  true,  Locked,     9, 1, KEEP
             """)
-    void dataIsErasedOnlyOnRequest(
+    void aBucketWithDataIsDeletedOnlyOnRequestAndClosedFirst(
             boolean deleted, boolean deleteObjects, String state, long bytes, long objects, Treatment expected) {
         ServerReport report = new ServerReport(
                 1, GIB, GIB, 0, List.of(new ServerReport.StoredBucket("photos", state, bytes, objects)));
 
         assertThat(Treatment.of(bucket(deleted, deleteObjects), report)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # on the volume                                | deleted | chosen
+            photos2:Active                                 | other   | photos
+            photos:Undeclared                              | other   | photos
+            photos:Undeclared                              | photos  | photos[.][0-9a-f]{8}
+            photos:Undeclared photos.0a0a0a0a:Undeclared   | other   | photos.0a0a0a0a
+            photos:Active photos.0a0a0a0a:Undeclared       | other   | photos
+            photos:Undeclared photos.0a0a0a0a:Deleting     | other   | photos
+            """)
+    void aNewBucketTakesOverRestoredDataButNeverThatOfADeletedBucket(String stored, String deleted, String chosen) {
+        ServerReport report = new ServerReport(
+                1,
+                GIB,
+                GIB,
+                0,
+                Stream.of(stored.split(" "))
+                        .map(each ->
+                                new ServerReport.StoredBucket(each.split(":", -1)[0], each.split(":", -1)[1], 9, 1))
+                        .toList());
+        Bucket bucket = bucket(false, false);
+        bucket.getMetadata().setUid("new");
+
+        assertThat(report.dataIdFor(bucket, Set.of(deleted))).matches(chosen);
+    }
+
+    @Test
+    void theDataOfABucketFromAnEarlierReleaseHasItsName() {
+        Bucket stored = new KubernetesSerialization()
+                .unmarshal("metadata: {name: photos}\nstatus: {backend: Zone, bucketName: photos}", Bucket.class);
+
+        assertThat(stored.dataId()).isEqualTo("photos");
     }
 
     @Test
@@ -57,7 +93,7 @@ class BucketPlanTest {
                 4, GIB, GIB, 0, List.of(new ServerReport.StoredBucket("restored", "Undeclared", 9, 1)));
 
         assertThat(Treatment.of(bucket(true, true), report)).isEqualTo(Treatment.RELEASE);
-        assertThat(ServerDeclaration.of("host", List.of(bucket(true, true)), List.of(), report)
+        assertThat(ServerDeclaration.of("host", List.of(bucket(true, true)), List.of(), List.of(), report)
                         .deleted())
                 .isEmpty();
     }

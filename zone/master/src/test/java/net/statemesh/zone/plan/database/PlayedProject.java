@@ -128,7 +128,7 @@ final class PlayedProject implements DatabaseObservation.Surroundings {
                 remove(object.getClass(), object.getMetadata().getName());
             case DatabaseStep.Erase(Bucket bucket) -> remove(Bucket.class, bucket.name());
             case DatabaseStep.Declare declare -> declared.put(name, declare.declaration());
-            case DatabaseStep.Restart _ -> {}
+            case DatabaseStep.Restart _, DatabaseStep.Keep _ -> {}
             case DatabaseStep.Finish() -> {
                 remove(Database.class, name);
                 declared.remove(name);
