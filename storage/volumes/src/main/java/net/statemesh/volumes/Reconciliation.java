@@ -298,7 +298,7 @@ final class Reconciliation {
             List<String> refusals = placement.refusalsToGrow(state, sizeBytes);
             if (!refusals.isEmpty()) {
                 throw new IOException(VolumeStatus.cannotGrowTo(sizeBytes) + String.join("; ", refusals)
-                        + ". Request a smaller size, or free disk space on those nodes");
+                        + ". Request a smaller size, or free disk space on those nodes. " + VolumeHealth.PURGE_ADVICE);
             }
             means.storage.catalog().decide(new Command.Grow(id, sizeBytes));
         }

@@ -12,9 +12,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +20,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import net.statemesh.api.volume.Volume;
-import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.VolumeState;
@@ -49,7 +45,7 @@ import org.slf4j.event.Level;
 /**
  * The control loop for volumes. Every 300 ms it surveys the catalog and compares it with the informer caches. It
  * creates a Volume for each new claim, starts a {@link Reconciliation} for each Volume, and updates snapshot quotas and
- * node conditions. It destroys catalog entries that have had no Volume for a week. {@link FileSystemClaims} handles the
+ * node conditions. {@link Orphans} handles the volumes of deleted projects. {@link FileSystemClaims} handles the
  * claims for file systems.
  *
  * <p>One thread runs the loop. Each reconciliation has its own virtual thread, so a slow bucket delays no other volume.
@@ -69,7 +65,7 @@ public final class VolumeController implements AutoCloseable {
     private final WorkQueue<String> surveys = new WorkQueue<>();
     private final Reconciliation.Dependencies means;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
-    private final Map<String, Instant> orphanedAt = new HashMap<>();
+    private final Orphans orphans;
 
     private long surveyedAtNanos = System.nanoTime();
 
@@ -116,6 +112,7 @@ public final class VolumeController implements AutoCloseable {
                 parts.keep(new Backups(storage, clock)),
                 clock,
                 membership);
+        orphans = new Orphans(means);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
         objects.onChange(() -> surveys.add(ZONE));
         parts.keep(Daemon.start(
@@ -182,7 +179,9 @@ public final class VolumeController implements AutoCloseable {
                 });
             }
         }
-        clearOrphans(zone, volumes);
+        orphans.clear(
+                zone,
+                volumes.stream().map(volume -> volume.getMetadata().getName()).collect(Collectors.toSet()));
         new NodeMarks(objects, means.clock()).write(zone);
         return POLL_INTERVAL;
     }
@@ -237,23 +236,6 @@ public final class VolumeController implements AutoCloseable {
                 new VolumeSpec(snapshots, bound.flatMap(Binding::backupOf).orElse(null), false));
         means.objects().client.resource(volume).create();
         return Outcome.DONE;
-    }
-
-    /** Volumes of deleted projects are also kept for a week. A controller restart resets that period. */
-    private void clearOrphans(View zone, List<Volume> volumes) throws IOException, InterruptedException {
-        Set<String> orphans =
-                zone.volumes().stream().map(VolumeState::id).collect(Collectors.toCollection(HashSet::new));
-        volumes.forEach(volume -> orphans.remove(volume.getMetadata().getName()));
-        orphanedAt.keySet().retainAll(orphans);
-        Instant now = means.clock().instant();
-        for (String id : orphans) {
-            if (Backups.isTrial(id)
-                    ? means.backups().isIdle()
-                    : now.isAfter(orphanedAt.computeIfAbsent(id, _ -> now).plus(VolumeNames.KEPT))) {
-                means.destroy(id);
-                LOG.info("event=volume-destroyed volume={} why=\"it has no Volume object\"", id);
-            }
-        }
     }
 
     /** Does nothing while the previous task with this name is running or backing off. */

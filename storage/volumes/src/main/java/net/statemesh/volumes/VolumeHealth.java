@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the status of a Volume from the catalog and the reports of the nodes. Pure. */
 record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
+    /** Ends each message about missing disk space. */
+    static final String PURGE_ADVICE =
+            "Deleted stores hold space until they are erased: statemesh deleted list, and then statemesh deleted purge NAME. An administrator adds --all-projects";
+
     private static final int FULL_PERCENT = 95;
 
     /** Usage is rounded up to this many steps of the size, to limit status updates. */
@@ -115,11 +119,12 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                                 && zone.hosts().size()
                                                 - placement.refusals(state).size()
                                         < 2
-                        ? "it needs free space on two nodes: " + known + ". Request a smaller size, or add a node"
+                        ? "it needs free space on two nodes: " + known + ". Request a smaller size, or add a node. "
+                                + PURGE_ADVICE
                         : "";
             case UNAVAILABLE ->
                 "reads and writes wait for two replicas: " + known
-                        + ". Bring those nodes back, or free space on their disks";
+                        + ". Bring those nodes back, or free space on their disks. " + PURGE_ADVICE;
             case DEGRADED ->
                 "it serves with fewer replicas than requested: " + known + ". A replica that returns catches up; after "
                         + Duration.ofMillis(CopyPlacement.PATIENCE_MILLIS).toMinutes()

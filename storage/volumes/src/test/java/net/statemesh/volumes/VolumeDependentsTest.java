@@ -69,7 +69,8 @@ class VolumeDependentsTest extends VolumeFixture {
                 row("key deleted", "volume", "the status says so, and mounts keep working", this::keyDeleted),
                 row("key replaced", "volume", "the status says so", this::keyReplaced),
                 row("volume deleted by command", "application", "it gets an empty volume", this::released),
-                row("claim and Volume deleted", "later claim", "it is refused, and the data stays", this::orphaned));
+                row("claim and Volume deleted", "later claim", "it is refused, and the data stays", this::orphaned),
+                row("orphan purged", "administrator", "its data and its key are destroyed", this::orphanPurged));
     }
 
     private static DynamicTest row(String change, String dependent, String outcome, Executable check) {
@@ -267,6 +268,24 @@ class VolumeDependentsTest extends VolumeFixture {
         assertNoClone(successor);
         assertWaits(claimOf("other").editSpec().withVolumeName(successor).endSpec(), "of this project");
         assertThat(zone.state(successor).copies().inStep()).isNotEmpty();
+    }
+
+    private void orphanPurged() {
+        var persistent = client.persistentVolumes().withName(successor);
+        eventually()
+                .until(() -> persistent.require().getMetadata().getAnnotations().containsKey(VolumeNames.ORPHANED_AT));
+
+        persistent.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\": {\"annotations\": {\"" + VolumeNames.PURGE + "\": \"true\"}}}");
+
+        eventually()
+                .until(() -> client.secrets()
+                                .inNamespace(VolumeNames.KEY_NAMESPACE)
+                                .withName(successor)
+                                .get()
+                        == null);
+        assertThat(persistent.get()).isNull();
     }
 
     private static PersistentVolumeClaimBuilder claimOf(String application) {
