@@ -4,7 +4,7 @@ import { link } from "../../core/route";
 import { route } from "../../shell/location";
 import { Tabs } from "../../ui/layout";
 
-const PAGES = { health: "Zone health", users: "Users", quotas: "Quotas", "sign-in": "Sign-in" };
+const PAGES = { health: "Zone health", users: "Users", quotas: "Quotas", deleted: "Deleted stores", "sign-in": "Sign-in" };
 
 export const AdminTabs = () => (
   <Tabs

@@ -14,6 +14,7 @@ import { Card, Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Phase, Time } from "../../ui/values";
 import { FundsNotice } from "../money/FundsNotice";
+import { DeletedStores } from "../storage/DeletedStores";
 import { createDatabase, DatabaseName, DatabaseSizeFields, RestoreDatabase } from "./DatabaseFields";
 
 const ARCHIVE_LABEL = "statemesh.net/database-archive";
@@ -132,6 +133,7 @@ export function Databases({ scope }: { scope: Scope }) {
           </>
         )}
       </Loaded>
+      <DeletedStores scope={scope} kind="database" />
     </Page>
   );
 }

@@ -15,6 +15,7 @@ import { useAction, useWatch } from "../../ui/hooks";
 import { Facts, Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Copyable, Phase } from "../../ui/values";
+import { DeletedStores } from "./DeletedStores";
 
 /** The entries of a Secret. Secret values can be copied, but are not displayed. */
 function Credentials({ project, secret }: { project: string; secret: string }) {
@@ -118,6 +119,7 @@ export function Buckets({ scope }: { scope: Scope }) {
           />
         )}
       </Loaded>
+      <DeletedStores scope={scope} kind="bucket" />
     </Page>
   );
 }

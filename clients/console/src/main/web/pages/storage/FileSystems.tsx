@@ -10,6 +10,7 @@ import { useWatch } from "../../ui/hooks";
 import { Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Phase, Time } from "../../ui/values";
+import { DeletedStores } from "./DeletedStores";
 
 export function FileSystems({ scope }: { scope: Scope }) {
   const systems = useWatch<FileSystem>(kubePath(scope.name, "filesystems"));
@@ -59,6 +60,7 @@ export function FileSystems({ scope }: { scope: Scope }) {
           />
         )}
       </Loaded>
+      <DeletedStores scope={scope} kind="filesystem" />
     </Page>
   );
 }

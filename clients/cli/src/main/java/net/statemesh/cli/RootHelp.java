@@ -32,6 +32,7 @@ final class RootHelp {
                             "volumes",
                             "buckets",
                             "files",
+                            "deleted",
                             "domains")),
             new Topic(
                     "Projects and access",

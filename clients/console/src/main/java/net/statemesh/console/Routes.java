@@ -35,6 +35,7 @@ import net.statemesh.console.login.LoginRoutes;
 import net.statemesh.console.login.OpenRequests;
 import net.statemesh.console.login.Origins;
 import net.statemesh.console.market.Market;
+import net.statemesh.console.operations.DeletedStoreRoutes;
 import net.statemesh.console.operations.OperationRoutes;
 import net.statemesh.console.projects.ProjectRoutes;
 import net.statemesh.console.proxy.ChainRpc;
@@ -145,6 +146,8 @@ final class Routes implements HttpServer.Handler, AutoCloseable {
             projects.serve(exchange, caller);
         } else if (path.startsWith(AdminRoutes.PREFIX)) {
             AdminRoutes.serve(zone, exchange, caller);
+        } else if (path.equals(DeletedStoreRoutes.PATH)) {
+            DeletedStoreRoutes.serve(zone, exchange, caller);
         } else if (path.equals(CliArchive.PATH)) {
             new CliArchive(zone.config().folder()).serve(exchange);
         } else if (path.equals("/api/health")) {

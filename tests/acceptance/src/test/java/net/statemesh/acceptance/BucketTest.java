@@ -45,6 +45,7 @@ class BucketTest extends ZoneSubjects<EmbeddedZone> {
             volumes("backup", SERVER, "--to", "s3://photos/archive", "--project", "archive")
                     .succeeded();
             ok("buckets", "delete", "papers", "--force", "--yes", "--project", "archive");
+            ok("deleted", "purge", "papers", "--yes", "--project", "archive");
             await().untilAsserted(() -> assertThat(zone.kubectl("get", "pods,pvc", "-n", "archive", "-o", "name")
                             .succeeded())
                     .isEmpty());

@@ -249,9 +249,8 @@ abstract class FileSystemLife extends ZoneSubject<EmbeddedZone> {
         assertThat(server.attempt("echo no >/data/new").err()).contains("Read-only file system");
         delete("author", "server");
         ok("files", "delete", "blog-pages", "--yes");
-        assertThat(zone.statemesh("files", "create", "blog-pages").err())
-                .contains("statemesh files rebuild blog-pages");
-        ok("files", "rebuild", "blog-pages");
+        assertThat(ok("deleted", "list")).containsPattern("filesystem +blog-pages ");
+        ok("deleted", "restore", "filesystem/blog-pages");
 
         zone.kubectl("apply", "-f", write(folder, claim("blog-pages", "") + """
                 ---

@@ -67,6 +67,7 @@ import net.statemesh.cli.projects.TrustProject;
 import net.statemesh.cli.projects.UseProject;
 import net.statemesh.cli.regions.RegionCommands;
 import net.statemesh.cli.status.ShowStatus;
+import net.statemesh.cli.stores.DeletedCommands;
 import net.statemesh.cli.templates.TemplateCommands;
 import net.statemesh.cli.tokens.CreateToken;
 import net.statemesh.cli.tokens.ListTokens;
@@ -158,6 +159,7 @@ public final class StandardCommands implements CommandCatalog {
                 GitCommands.builds(),
                 VmCommands.group(),
                 BucketCommands.group(),
+                DeletedCommands.group(),
                 DatabaseCommands.group(),
                 VolumeCommands.group(),
                 FilesCommands.group(),

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
@@ -18,6 +19,7 @@ import net.statemesh.api.files.FileSystemStatus;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.deleted.DeletedStores;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.projects.ProjectLookup;
 import net.statemesh.cli.volumes.BucketOptions;
@@ -78,6 +80,15 @@ final class CreateFileSystem extends FilesVerb {
         Optional<FileSystemView> present = fileSystems.lookUp(name);
         if (present.isPresent()) {
             return resume(fileSystems, present.get(), console);
+        }
+        DeletedStores deleted = new DeletedStores(fileSystems.api(), fileSystems.project());
+        if (rebuild
+                && bucket == null
+                && fileSystems.zoneBucket(name).isEmpty()
+                && deleted.has(StoreKind.FILE_SYSTEM, name)) {
+            deleted.restore(StoreKind.FILE_SYSTEM.word() + "/" + name, wait.timeout())
+                    .run(console);
+            return finish(settled(fileSystems, fileSystems.find(name).document(), console), console);
         }
         Optional<Map<String, String>> stored = fileSystems.secret(FileSystemNames.keysSecret(name));
         if (!existingObjects) {

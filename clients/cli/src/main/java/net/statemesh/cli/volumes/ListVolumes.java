@@ -4,6 +4,7 @@ package net.statemesh.cli.volumes;
 import java.time.Instant;
 import java.util.List;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.deleted.DeletedStoreView;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Listing;
@@ -38,6 +39,7 @@ final class ListVolumes extends VolumeVerb {
                                                 ? "-"
                                                 : Ages.since(volume.provenAt(), now) + " ago"),
                                 Column.of("AGE", volume -> Ages.since(volume.created(), now)),
+                                Column.of("ERASED", ListVolumes::erasure),
                                 Column.wide("ID", VolumeView::id)),
                         VolumeView::name,
                         VolumeView::document)
@@ -46,5 +48,14 @@ final class ListVolumes extends VolumeVerb {
                         output.format(),
                         console,
                         "No volumes. Next: statemesh apps deploy NAME --volume data:/data:10Gi");
+    }
+
+    /** A deleted volume keeps its replicas, and their disk space, until it is erased. */
+    private static String erasure(VolumeView volume) {
+        String deletedAt = volume.text("/deletedAt");
+        if (deletedAt.isEmpty()) {
+            return "-";
+        }
+        return volume.volume().at("/spec/purge").asBoolean() ? "now" : DeletedStoreView.volumeErasure(deletedAt);
     }
 }

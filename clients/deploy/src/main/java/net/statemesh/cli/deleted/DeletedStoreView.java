@@ -20,7 +20,15 @@ import net.statemesh.machine.Json;
  * @param projectDeleted whether it is a volume that has outlived its project
  */
 public record DeletedStoreView(
-        String project, String kind, String name, String id, String deletedAt, String eraseAt, boolean erasing, String message, boolean projectDeleted) {
+        String project,
+        String kind,
+        String name,
+        String id,
+        String deletedAt,
+        String eraseAt,
+        boolean erasing,
+        String message,
+        boolean projectDeleted) {
     static final String VOLUME = "volume";
 
     static DeletedStoreView ofResource(JsonNode resource) {
@@ -32,7 +40,8 @@ public record DeletedStoreView(
                 resource.at("/metadata/name").asText(),
                 status.deletedAt(),
                 status.eraseAt(),
-                status.phase() == DeletedStoreStatus.Phase.ERASING || resource.at("/spec/purge").asBoolean(),
+                status.phase() == DeletedStoreStatus.Phase.ERASING
+                        || resource.at("/spec/purge").asBoolean(),
                 Absent.or(status.message(), ""),
                 false);
     }

@@ -36,9 +36,12 @@ public record DeletedStores(ApiClient api, String project) {
 
     /** Returns them by project, and then the newest first. The volume and the bucket of another store are left out. */
     public List<DeletedStoreView> all() {
-        List<JsonNode> resources = api.list(path(project)).stream().filter(resource -> resource.hasNonNull("status")).toList();
+        List<JsonNode> resources = api.list(path(project)).stream()
+                .filter(resource -> resource.hasNonNull("status"))
+                .toList();
         Set<String> parts = resources.stream()
-                .flatMap(resource -> Stream.of(resource.at("/status/bucket/deletedStore"), resource.at("/status/claim/volume")))
+                .flatMap(resource ->
+                        Stream.of(resource.at("/status/bucket/deletedStore"), resource.at("/status/claim/volume")))
                 .map(JsonNode::asText)
                 .collect(Collectors.toSet());
         Stream<DeletedStoreView> volumes = api.list(ApiPaths.volumes(project)).stream()
@@ -52,7 +55,8 @@ public record DeletedStores(ApiClient api, String project) {
         return Stream.of(resources.stream().map(DeletedStoreView::ofResource), volumes, orphans)
                 .flatMap(Function.identity())
                 .filter(store -> !parts.contains(store.id()))
-                .sorted(Comparator.comparing(DeletedStoreView::project).thenComparing(DeletedStoreView::deletedAt, Comparator.reverseOrder()))
+                .sorted(Comparator.comparing(DeletedStoreView::project)
+                        .thenComparing(DeletedStoreView::deletedAt, Comparator.reverseOrder()))
                 .toList();
     }
 
@@ -74,16 +78,21 @@ public record DeletedStores(ApiClient api, String project) {
         }
         if (store.kind().equals(DeletedStoreView.VOLUME)) {
             throw new StateMeshException(
-                    DeletedStoreErrors.NOT_RESTORED, "'" + typed + "' is a volume.", "statemesh volumes restore " + store.id());
+                    DeletedStoreErrors.NOT_RESTORED,
+                    "'" + typed + "' is a volume.",
+                    "statemesh volumes restore " + store.id());
         }
-        if (api.find(collection(store.project(), store.kind() + "s") + "/" + store.name()).isPresent()) {
+        if (api.find(collection(store.project(), store.kind() + "s") + "/" + store.name())
+                .isPresent()) {
             throw new StateMeshException(
                     DeletedStoreErrors.NOT_RESTORED,
                     "The project has another " + store.title() + ", and a restore never overwrites a store.",
-                    "delete that one, which can then be restored too, and run: statemesh deleted restore " + store.id());
+                    "delete that one, which can then be restored too, and run: statemesh deleted restore "
+                            + store.id());
         }
         OperationPlan plan = OperationPlan.asking("Restore the " + store.title() + "?")
-                .changes("The " + store.title() + " returns with the data and the settings that it had at " + store.deletedAt() + ".")
+                .changes("The " + store.title() + " returns with the data and the settings that it had at "
+                        + store.deletedAt() + ".")
                 .stays("The keys and passwords that the zone issued for it stay invalid, and it gets new ones.")
                 .costs("It is charged as it was before its deletion.")
                 .build();
@@ -101,7 +110,8 @@ public record DeletedStores(ApiClient api, String project) {
     public Operation<DeletedStoreView> purge(String typed) {
         DeletedStoreView store = find(typed);
         OperationPlan.Builder plan = OperationPlan.asking("Erase the deleted " + store.title() + " for good?")
-                .changes("The " + store.title() + " of project '" + store.project() + "', which was deleted at " + store.deletedAt() + ", is erased and can no longer be restored.");
+                .changes("The " + store.title() + " of project '" + store.project() + "', which was deleted at "
+                        + store.deletedAt() + ", is erased and can no longer be restored.");
         if (store.kind().equals(StoreKind.DATABASE.word())) {
             plan.stays("Backups that were not deleted with the database stay.");
         } else if (store.kind().equals(StoreKind.BUCKET.word())) {
@@ -132,18 +142,23 @@ public record DeletedStores(ApiClient api, String project) {
     }
 
     private DeletedStoreView find(String typed) {
-        List<DeletedStoreView> found = all().stream().filter(store -> store.matches(typed)).toList();
+        List<DeletedStoreView> found =
+                all().stream().filter(store -> store.matches(typed)).toList();
         if (found.isEmpty()) {
             throw new StateMeshException(
                     DeletedStoreErrors.NOT_FOUND,
-                    (project.isEmpty() ? "The zone" : "Project '" + project + "'") + " has no deleted store '" + typed + "'.",
+                    (project.isEmpty() ? "The zone" : "Project '" + project + "'") + " has no deleted store '" + typed
+                            + "'.",
                     "statemesh deleted list" + (project.isEmpty() ? " --all-projects" : ""));
         }
         if (found.size() > 1) {
             throw new StateMeshException(
                     DeletedStoreErrors.AMBIGUOUS,
                     "Several deleted stores are named '" + typed + "'.",
-                    found.stream().limit(MAX_SHOWN).map(DeletedStoreView::identity).toList(),
+                    found.stream()
+                            .limit(MAX_SHOWN)
+                            .map(DeletedStoreView::identity)
+                            .toList(),
                     List.of("use the ID of one of these"));
         }
         return found.getFirst();
@@ -157,16 +172,22 @@ public record DeletedStores(ApiClient api, String project) {
 
     private void awaitRestore(DeletedStoreView store, Duration timeout) {
         JsonNode left = new ObjectStates(api, path(store.project()), store.id())
-                .await(timeout, found -> Optional.of(found.orElseGet(MissingNode::getInstance))
-                        .filter(resource -> !resource.at("/spec/restore").asBoolean() || resource.at("/spec/purge").asBoolean()))
+                .await(
+                        timeout,
+                        found -> Optional.of(found.orElseGet(MissingNode::getInstance))
+                                .filter(resource ->
+                                        !resource.at("/spec/restore").asBoolean()
+                                                || resource.at("/spec/purge").asBoolean()))
                 .orElseThrow(() -> new StateMeshException(
                         DeletedStoreErrors.TIMEOUT,
-                        "The " + store.title() + " is not restored after " + timeout.toSeconds() + " s. The zone keeps trying.",
+                        "The " + store.title() + " is not restored after " + timeout.toSeconds()
+                                + " s. The zone keeps trying.",
                         "statemesh deleted list"));
         if (!left.isMissingNode()) {
             throw new StateMeshException(
                     DeletedStoreErrors.NOT_RESTORED,
-                    "The " + store.title() + " was not restored. " + left.at("/status/message").asText("It is being erased."));
+                    "The " + store.title() + " was not restored. "
+                            + left.at("/status/message").asText("It is being erased."));
         }
     }
 
@@ -175,6 +196,7 @@ public record DeletedStores(ApiClient api, String project) {
     }
 
     private static String collection(String project, String resource) {
-        return "/apis/" + ApiGroup.API_VERSION + (project.isEmpty() ? "" : "/namespaces/" + ApiPaths.encode(project)) + "/" + resource;
+        return "/apis/" + ApiGroup.API_VERSION + (project.isEmpty() ? "" : "/namespaces/" + ApiPaths.encode(project))
+                + "/" + resource;
     }
 }

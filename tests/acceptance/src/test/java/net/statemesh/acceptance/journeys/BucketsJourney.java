@@ -48,9 +48,9 @@ final class BucketsJourney extends Journey implements Journey.WithFinish {
     }
 
     /** curl starts much faster than the AWS CLI. */
-    private void put(BucketClient sender, String target, String body, String header) {
+    private void put(BucketClient sender, String bucket, String target, String body, String header) {
         owner().curl(
-                        sender.endpoint() + "/photos" + target,
+                        sender.endpoint() + "/" + bucket + target,
                         "--fail-with-body",
                         "--request",
                         "PUT",
@@ -82,8 +82,8 @@ final class BucketsJourney extends Journey implements Journey.WithFinish {
     @Override
     public void finish() {
         // After an upgrade, the zone may still be replacing the object server.
-        eventually(() -> put(admin, "?website=", WEBSITE, "content-type: application/xml"));
-        put(client, "/index.html", HOME_PAGE, "x-amz-acl: public-read");
+        eventually(() -> put(admin, "photos", "?website=", WEBSITE, "content-type: application/xml"));
+        put(client, "photos", "/index.html", HOME_PAGE, "x-amz-acl: public-read");
         assertThat(owner().statemesh("buckets", "update", "photos", "--no-public-read")
                         .all())
                 .startsWith("exit 0")
@@ -93,6 +93,26 @@ final class BucketsJourney extends Journey implements Journey.WithFinish {
         awaitPage(website + "/", HOME_PAGE);
         assertThat(owner().curl(website + "/note.txt").succeeded()).contains("AccessDenied");
         rotateTheKey();
+        deleteAndRestore();
+    }
+
+    /** The first bucket keeps the server running, so this takes seconds. */
+    private void deleteAndRestore() {
+        owner().ok("buckets", "create", "scans", "--public-read", Shell.LONG_TIMEOUT);
+        put(
+                BucketClient.of(owner(), customer.name(), "scans", "default"),
+                "scans",
+                "/scan.txt",
+                "a scan",
+                "content-type: text/plain");
+        String scan = client.endpoint() + "/scans/scan.txt";
+        awaitPage(scan, "a scan");
+
+        owner().ok("buckets", "delete", "scans", "--force", "--yes");
+        assertThat(owner().curl(scan).succeeded()).doesNotContain("a scan");
+
+        owner().ok("deleted", "restore", "scans", Shell.LONG_TIMEOUT);
+        awaitPage(scan, "a scan");
     }
 
     private void rotateTheKey() {
@@ -102,7 +122,7 @@ final class BucketsJourney extends Journey implements Journey.WithFinish {
         assertThat(client.variables().get("AWS_ACCESS_KEY_ID"))
                 .as("the ID by which policies name the key")
                 .isEqualTo(old.variables().get("AWS_ACCESS_KEY_ID"));
-        put(client, "/rotated.txt", "a new secret", "content-type: text/plain");
+        put(client, "photos", "/rotated.txt", "a new secret", "content-type: text/plain");
         assertThat(owner().curl(presigned).succeeded()).contains("SignatureDoesNotMatch");
     }
 

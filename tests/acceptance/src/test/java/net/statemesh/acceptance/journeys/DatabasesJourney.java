@@ -47,5 +47,7 @@ final class DatabasesJourney extends Journey implements Journey.WithFinish {
         verify();
         owner().ok("apps", "delete", "till", "--yes");
         shop.run("delete", "--backups", "--yes");
+        assertThat(owner().ok("deleted", "list")).containsPattern("database +shop ");
+        owner().ok("deleted", "purge", "database/shop", "--yes");
     }
 }

@@ -183,7 +183,7 @@ class DatabasesTest {
 
     @Test
     @Order(4)
-    void resizeAndUpgradeKeepTheData() {
+    void resizeUpgradeAndARestoredDeletionKeepTheData() {
         Actor owner = customer("resize");
         OwnedDatabase shop = createShop(owner, owner.shell(), "--no-backups");
         String buffers = "select pg_size_bytes(current_setting('shared_buffers'))";
@@ -193,6 +193,11 @@ class DatabasesTest {
         assertThat(Long.parseLong(shop.sql(buffers))).isGreaterThan(before);
         assertThat(shop.status().path("volumeBytes").asLong()).isEqualTo(2L << 30);
         assertThat(shop.run("upgrade").sql(ORDERS)).isEqualTo("1");
+
+        owner.kubectl("delete", "database", "shop").succeeded();
+        owner.ok("deleted", "restore", "database/shop", Shell.LONG_TIMEOUT);
+        shop.awaitCondition("Ready", "True");
+        assertThat(shop.sql(ORDERS)).isEqualTo("1");
     }
 
     @Test
