@@ -36,7 +36,10 @@ public final class OperationRoutes {
     private static final Pattern PATH = Pattern.compile(
             "/api/projects/(?<project>[a-z0-9-]{1,63})/operations/(?<name>[a-z-]{1,63})/(?<step>plan|run)");
     private static final Map<String, Function<OperationRequest, Operation<?>>> OPERATIONS = Stream.of(
-                    DeletionOperations.BY_NAME, RestoreOperations.BY_NAME, AccessOperations.BY_NAME)
+                    DeletionOperations.BY_NAME,
+                    RestoreOperations.BY_NAME,
+                    AccessOperations.BY_NAME,
+                    DeletedStoreRoutes.BY_NAME)
             .flatMap(family -> family.entrySet().stream())
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
