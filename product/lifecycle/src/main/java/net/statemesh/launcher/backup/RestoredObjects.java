@@ -47,6 +47,7 @@ final class RestoredObjects {
     static void prepare(Path file, Instant now, boolean hasNewChain) throws IOException {
         try (StoreFile store = StoreFile.open(file)) {
             store.skipRevisions(SKIPPED_REVISIONS);
+            RestoredDeletions.renew(store, now);
             for (ObjectKey key : store.keys("volumes." + ApiGroup.GROUP)) {
                 store.replace(
                         key, Json.bytes(protect((ObjectNode) Json.standard().readTree(store.read(key)), now)));
@@ -60,6 +61,7 @@ final class RestoredObjects {
 
     /** Protects the volumes through an API server. No controller may be running. */
     static void protectVolumes(KubernetesClient administrator, Instant now) {
+        RestoredDeletions.renew(administrator, now);
         KubernetesSerialization json = administrator.getKubernetesSerialization();
         for (Volume volume :
                 administrator.resources(Volume.class).inAnyNamespace().list().getItems()) {
