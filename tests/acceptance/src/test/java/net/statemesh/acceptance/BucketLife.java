@@ -126,6 +126,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
                 .contains("still has buckets");
 
         ok("buckets", "delete", "photos", "--yes", "--project", "neighbour");
+        ok("deleted", "purge", "photos", "--yes", "--project", "neighbour");
         await().untilAsserted(() -> assertThat(
                         zone.kubectl("get", "pods,applications,pvc,secrets", "-n", "neighbour", "-o", "name")
                                 .succeeded())

@@ -348,9 +348,9 @@ class MasterDependentsTest extends MasterFixture {
         secret("files.gone").delete();
         deleteApplication("gone-user");
         awaitNudged(fileSystem("gone"), fileSystem -> fileSystem == null);
+        PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+        deleted.restore(deleted.named("gone"));
         assertThat(entry("files.gone", FileSystemNames.PASSPHRASE)).isEqualTo(passphrase);
-        assertThat(bucket("files-gone").resource().require().isMarkedForDeletion())
-                .isFalse();
     }
 
     private void folderTaken() {
