@@ -21,7 +21,9 @@ record Archives(ProjectDatabases databases) {
 
     List<Archive> all() {
         Set<String> current = databases.all().stream()
-                .map(database -> DatabaseNames.archive(database.name(), database.uid()))
+                .map(database -> database.backups()
+                        .map(backups -> backups.archive())
+                        .orElseGet(() -> DatabaseNames.archive(database.name(), database.uid())))
                 .collect(Collectors.toSet());
         return databases
                 .api()
