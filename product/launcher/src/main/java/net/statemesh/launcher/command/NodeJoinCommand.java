@@ -13,13 +13,11 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.join.protocol.Allocatable;
-import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.invitation.InvitationFile;
 import net.statemesh.launcher.invitation.NodeInvitation;
-import net.statemesh.launcher.invitation.ZoneInvitation;
 import net.statemesh.launcher.join.EdgeJoin;
 import net.statemesh.launcher.join.EnrolledJoin;
-import net.statemesh.launcher.join.Join;
+import net.statemesh.launcher.join.Joined;
 import net.statemesh.launcher.join.OpenJoin;
 import net.statemesh.launcher.join.Places;
 import org.jspecify.annotations.Nullable;
@@ -74,16 +72,8 @@ public final class NodeJoinCommand implements Callable<Integer> {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description =
-                    "Node name (default: the name in the invitation, or else the host name; in an open zone, one from the node key).")
+            description = "Node name (default: the name in the invitation; in an open zone, one from the node key).")
     private @Nullable String name;
-
-    @Option(
-            names = "--address",
-            paramLabel = "IP",
-            converter = IpAddress.class,
-            description = "IP address at which the zone reaches this machine (default: detected by the kubelet).")
-    private @Nullable String address;
 
     @Option(
             names = "--operator-key",
@@ -147,23 +137,16 @@ public final class NodeJoinCommand implements Callable<Integer> {
         if (network != null) {
             return apply(network);
         }
-        ZoneInvitation invitation =
-                InvitationFile.readAny(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
+        NodeInvitation invitation =
+                InvitationFile.read(zone, session.environment().in(), List.of(Path.of(""), Places.SETTINGS));
         session.console().progress("Joining the zone " + invitation.zone());
-        Optional<Join.Joined> joined = switch (invitation) {
-            case Invitation cluster -> join(cluster);
-            case NodeInvitation single -> enroll(single);
-        };
         return report(
                 invitation.zone(),
-                joined,
-                invitation instanceof NodeInvitation single && single.edge()
-                        ? "statemesh host status"
-                        : "statemesh node status · statemesh node earnings");
+                enroll(invitation),
+                invitation.edge() ? "statemesh host status" : "statemesh node status · statemesh node earnings");
     }
 
     private int apply(Path file) throws IOException, InterruptedException {
-        InapplicableOptions.reject(command, "an open zone, which assigns the address", "--address");
         OpenJoin.Request request = new OpenJoin.Request(
                 zone,
                 region,
@@ -183,7 +166,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
                 "statemesh node reputation · statemesh node status · statemesh node earnings");
     }
 
-    private int report(String zoneName, Optional<Join.Joined> joined, String next) {
+    private int report(String zoneName, Optional<Joined> joined, String next) {
         session.console().progress(joined.isEmpty() ? "  nothing was changed" : "\n  Next: " + next);
         if (output.format().isDocument()) {
             session.console()
@@ -193,15 +176,7 @@ public final class NodeJoinCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Optional<Join.Joined> join(Invitation invitation) throws IOException, InterruptedException {
-        InapplicableOptions.reject(
-                command, "an invitation to an existing cluster", "--binaries", "--cgroup-root", "--cpu", "--memory");
-        OperatorOptions.reject(command, "an invitation to an existing cluster");
-        return new Join(invitation, new Join.Wishes(name, address, operatorKey), timeout.steps(session)).run(dryRun);
-    }
-
-    private Optional<Join.Joined> enroll(NodeInvitation invitation) throws IOException, InterruptedException {
-        InapplicableOptions.reject(command, "this invitation, because the zone assigns the address", "--address");
+    private Optional<Joined> enroll(NodeInvitation invitation) throws IOException, InterruptedException {
         if (!invitation.node().equals(name)) {
             InapplicableOptions.reject(
                     command, "this invitation, which is for the name " + invitation.node(), "--name");

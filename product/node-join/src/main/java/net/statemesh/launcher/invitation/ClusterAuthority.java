@@ -3,13 +3,10 @@ package net.statemesh.launcher.invitation;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,22 +37,6 @@ public record ClusterAuthority(String pem) {
     /** As a kubeconfig has it. */
     public String base64() {
         return Base64.getEncoder().encodeToString(bytes());
-    }
-
-    /** SHA-256 of a lone certificate's text, or of a chain's root in DER (https://docs.k3s.io/cli/token). */
-    public String k3sHash() {
-        try {
-            List<X509Certificate> chain = certificates();
-            X509Certificate root = chain.stream()
-                    .filter(each -> each.getIssuerX500Principal().equals(each.getSubjectX500Principal()))
-                    .findFirst()
-                    .orElse(chain.getLast());
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(chain.size() == 1 ? bytes() : root.getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("these certificates were parsed before", e);
-        }
     }
 
     private List<X509Certificate> certificates() throws CertificateException {

@@ -10,10 +10,10 @@ public final class InvitationErrors {
     public static final ErrorCode NOT_FOUND = new ErrorCode("SM-INVITE-001", ErrorKind.USER);
     /** The invitation is damaged, or of a later version of StateMesh. */
     public static final ErrorCode MALFORMED = new ErrorCode("SM-INVITE-002", ErrorKind.USER);
-    /** The zone runs on StateMesh's own engine, which no other machine can join. */
-    public static final ErrorCode OWN_ENGINE = new ErrorCode("SM-INVITE-003", ErrorKind.USER);
-    /** It is not known how another machine reaches the zone's Kubernetes or its chain. */
-    public static final ErrorCode NO_WAY_IN = new ErrorCode("SM-INVITE-004", ErrorKind.USER);
+    /** The zone has no control machines, so it takes no invited machines. */
+    public static final ErrorCode NO_INVITATIONS = new ErrorCode("SM-INVITE-003", ErrorKind.USER);
+    /** The API server does not publish the CA by which a machine would recognize the zone. */
+    public static final ErrorCode NO_AUTHORITY = new ErrorCode("SM-INVITE-004", ErrorKind.USER);
 
     private InvitationErrors() {}
 }

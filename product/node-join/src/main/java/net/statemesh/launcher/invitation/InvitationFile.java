@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.join.protocol.InvitationToken;
 
 /** Finds the invitation that a word on the command line means. */
 public final class InvitationFile {
@@ -23,12 +24,7 @@ public final class InvitationFile {
     }
 
     /** {@code word} is a file, {@code -} for {@code input}, or the name of a zone whose invitation lies in one of {@code folders}. */
-    public static ZoneInvitation readAny(String word, InputStream input, List<Path> folders) {
-        return InvitationJson.readAny(content(word, input, folders));
-    }
-
-    /** Like {@link #readAny}, for format 1 only. */
-    public static Invitation read(String word, InputStream input, List<Path> folders) {
+    public static NodeInvitation read(String word, InputStream input, List<Path> folders) {
         return InvitationJson.read(content(word, input, folders));
     }
 
@@ -45,7 +41,7 @@ public final class InvitationFile {
     }
 
     private static Path find(String word, List<Path> folders) {
-        if (word.strip().startsWith("{") || (BootstrapToken.parse(word).isPresent() && !Files.exists(Path.of(word)))) {
+        if (word.strip().startsWith("{") || (InvitationToken.parse(word).isPresent() && !Files.exists(Path.of(word)))) {
             throw notFound(
                     "ZONE is the invitation itself, and other users of this machine can see arguments; pass its file instead.",
                     List.of());
@@ -70,7 +66,7 @@ public final class InvitationFile {
                 sentence,
                 evidence,
                 List.of(
-                        "the administrator of a zone on Kubernetes creates one with: statemesh zone invite",
+                        "the administrator of a zone with control machines creates one with: statemesh zone invite",
                         "statemesh node join FILE, or - for standard input",
                         "a local zone, which `up` starts, cannot be joined"));
     }

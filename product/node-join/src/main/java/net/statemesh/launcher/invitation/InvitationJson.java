@@ -3,7 +3,6 @@ package net.statemesh.launcher.invitation;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.CharConversionException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -11,86 +10,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.yaml.Encodings;
-import net.statemesh.launcher.invitation.Invitation.Agent;
 import net.statemesh.machine.Json;
 
 /** An invitation as text. Its values go into files that root's programs read, so each is checked; no error shows the token. Pure. */
-public final class InvitationJson {
-    private static final int FORMAT = 1;
-    private static final Set<String> FIELDS = Set.of(
-            "format",
-            "zone",
-            "agent",
-            "apiServer",
-            "authority",
-            "token",
-            "expires",
-            "rpc",
-            "registry",
-            "labels",
-            "clusterDns",
-            "signedKubelets");
+final class InvitationJson {
+    /** Earlier releases invited machines to existing clusters with this format. */
+    private static final int EXISTING_CLUSTER_FORMAT = 1;
 
     private InvitationJson() {}
 
-    /** With the token's secret. */
-    public static String write(Invitation invitation) {
-        ObjectNode json = Json.object()
-                .put("format", FORMAT)
-                .put("zone", invitation.zone())
-                .put("agent", invitation.agent().program())
-                .put("apiServer", invitation.apiServer().toString())
-                .put("authority", invitation.authority().pem())
-                .put("token", invitation.token().revealed())
-                .put("expires", invitation.expires().toString())
-                .putPOJO("rpc", invitation.rpc())
-                .put("registry", invitation.registry())
-                .putPOJO("labels", new TreeMap<>(invitation.labels()))
-                .putPOJO("clusterDns", invitation.clusterDns())
-                .put("signedKubelets", invitation.signedKubelets());
-        return json.toPrettyString();
-    }
-
-    static ZoneInvitation readAny(byte[] content) {
+    static NodeInvitation read(byte[] content) {
         Field root = new Field("", tree(content));
         Field format = root.child("format");
         double version = format.value().doubleValue();
-        format.require(
-                version == FORMAT || version == NodeInvitation.FORMAT,
-                "1 or 2, and a later format needs a later StateMesh");
-        return version == FORMAT ? read(content) : NodeInvitation.of(root);
-    }
-
-    static Invitation read(byte[] content) {
-        Field root = new Field("", tree(content));
-        requireKnown(root);
-        Field rpc = root.child("rpc");
-        rpc.require(!rpc.value().isEmpty(), "a list of one URL or more");
-        Field registry = root.child("registry");
-        return new Invitation(
-                root.child("zone").text(Hostnames::isDnsLabel, "a name of a-z, 0-9 and -"),
-                root.child("agent").parsed(InvitationJson::agent, "kubelet or k3s"),
-                root.child("apiServer").parsed(text -> Addresses.url(text, "https"), "https://HOST:PORT"),
-                root.child("authority").parsed(ClusterAuthority::parse, "a certificate in PEM"),
-                BootstrapToken.parse(root.child("token").value().asText())
-                        .orElseThrow(
-                                () -> malformed(
-                                        "token is missing or damaged; it must have 6 and 16 characters of a-z and 0-9 with a dot between them")),
-                root.child("expires").parsed(InvitationJson::instant, "a time such as 2030-01-31T12:00:00Z"),
-                rpc.list(each -> each.parsed(text -> Addresses.url(text, "http", "https"), "http(s)://HOST:PORT")),
-                registry.isAbsent()
-                        ? ""
-                        : registry.text(text -> text.isEmpty() || Addresses.isRegistry(text), "HOST:PORT"),
-                labels(root.child("labels")),
-                root.child("clusterDns")
-                        .list(each -> each.text(text -> Addresses.ip(text).isPresent(), "an IP address")),
-                root.child("signedKubelets").flag());
+        if (version == EXISTING_CLUSTER_FORMAT) {
+            throw new StateMeshException(
+                    InvitationErrors.NO_INVITATIONS,
+                    "this invitation is for a zone on an existing cluster, which no longer takes invited machines.",
+                    "a machine that has already joined keeps running, and can leave: statemesh node leave",
+                    "to invite machines, the administrator builds a zone with: statemesh zone create");
+        }
+        format.require(version == NodeInvitation.FORMAT, "2, and a later format needs a later StateMesh");
+        return NodeInvitation.of(root);
     }
 
     static StateMeshException malformed(String problem) {
@@ -122,14 +66,6 @@ public final class InvitationJson {
         }
     }
 
-    private static void requireKnown(Field root) {
-        Field format = root.child("format");
-        format.require(
-                format.value().isNumber() && format.value().doubleValue() == FORMAT,
-                FORMAT + ", and a later format needs a later StateMesh");
-        requireOnly(root, FIELDS);
-    }
-
     static void requireOnly(Field root, Set<String> known) {
         for (Map.Entry<String, JsonNode> field : root.value().properties()) {
             if (!known.contains(field.getKey())) {
@@ -137,25 +73,6 @@ public final class InvitationJson {
                         + known.stream().sorted().collect(Collectors.joining(", ")));
             }
         }
-    }
-
-    private static Map<String, String> labels(Field labels) {
-        labels.require(labels.isAbsent() || labels.value().isObject(), "an object");
-        return labels.value()
-                .propertyStream()
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toMap(
-                        key -> key,
-                        key -> labels.child(key)
-                                .text(
-                                        value -> NodeLabels.isOwn(key, value),
-                                        "a label that a kubelet may give itself")));
-    }
-
-    private static Optional<Agent> agent(String text) {
-        return Stream.of(Agent.values())
-                .filter(agent -> agent.program().equals(text))
-                .findFirst();
     }
 
     static Optional<Instant> instant(String text) {

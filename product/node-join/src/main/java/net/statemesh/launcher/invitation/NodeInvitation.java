@@ -12,7 +12,7 @@ import net.statemesh.join.protocol.InvitationToken;
 import net.statemesh.join.protocol.NodeNames;
 
 /**
- * An invitation of format 2, with which one machine enrolls under one name. The machine learns everything else from the enrollment service.
+ * An invitation with which one machine enrolls under one name. The machine learns everything else from the enrollment service.
  *
  * @param servers the enrollment services of the control machines
  * @param expires for the reader; the zone enforces its own copy
@@ -25,8 +25,7 @@ public record NodeInvitation(
         ClusterAuthority authority,
         InvitationToken token,
         Instant expires,
-        boolean edge)
-        implements ZoneInvitation {
+        boolean edge) {
     static final int FORMAT = 2;
     private static final int MAX_SERVERS = 16;
     private static final int MAX_PORT = 65_535;
@@ -74,8 +73,7 @@ public record NodeInvitation(
                 root.child("zone").text(Hostnames::isDnsLabel, "a name of a-z, 0-9 and -"),
                 root.child("node").text(NodeNames::isValid, NodeNames.ACCEPTED),
                 servers.list(each -> each.parsed(
-                        text -> Addresses.url(text, "https")
-                                .filter(url -> url.getPort() > 0 && url.getPort() <= MAX_PORT),
+                        text -> Addresses.https(text).filter(url -> url.getPort() > 0 && url.getPort() <= MAX_PORT),
                         "https://HOST:PORT")),
                 root.child("authority").parsed(ClusterAuthority::parse, "a certificate in PEM"),
                 InvitationToken.parse(root.child("token").value().asText())

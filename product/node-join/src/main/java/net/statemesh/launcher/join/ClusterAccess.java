@@ -19,61 +19,33 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.join.client.NodeFolder;
-import net.statemesh.launcher.invitation.Invitation;
 import net.statemesh.launcher.role.KubeconfigAccess;
 
-/** The zone's Kubernetes as an operator's machine may use it: by the invitation's token, later by the node's certificate. */
+/** The zone's Kubernetes as an operator's machine may use it with the node's certificate. */
 final class ClusterAccess implements AutoCloseable {
     private static final int RETRIES = 2;
 
     private final KubernetesClient client;
-    private final String credential;
 
-    private ClusterAccess(ClusterRecord cluster, ConfigBuilder access, String credential) {
-        this(
-                access.withMasterUrl(cluster.apiServer().toString())
-                        .withCaCertData(cluster.authority().base64()),
-                credential);
-    }
-
-    private ClusterAccess(ConfigBuilder access, String credential) {
+    private ClusterAccess(ConfigBuilder access) {
         this.client = new KubernetesClientBuilder()
                 .withConfig(access.withRequestRetryBackoffLimit(RETRIES).build())
                 .build();
-        this.credential = credential;
     }
 
     static ClusterAccess enrolled(NodeFolder folder) {
-        return new ClusterAccess(
-                new ConfigBuilder(KubeconfigAccess.read(folder.kubeconfig())), "this node's certificate");
-    }
-
-    static ClusterAccess invited(ClusterRecord cluster, Invitation invitation) {
-        return new ClusterAccess(
-                cluster,
-                new ConfigBuilder(Config.empty())
-                        .withOauthToken(invitation.token().revealed()),
-                "the invitation, which "
-                        + (invitation.expires().isBefore(Instant.now())
-                                ? "expired at " + invitation.expires()
-                                : "has not expired: it was revoked, or the API server runs without --enable-bootstrap-token-auth"));
+        return new ClusterAccess(new ConfigBuilder(KubeconfigAccess.read(folder.kubeconfig())));
     }
 
     /** Empty while the machine has no valid certificate. */
     static Optional<ClusterAccess> asNode(ClusterRecord cluster) {
-        return NodeAgent.of(cluster.agent())
-                .validCredentials()
-                .map(own -> new ClusterAccess(
-                        cluster,
-                        new ConfigBuilder(Config.empty())
-                                .withClientCertData(own.certificates())
-                                .withClientKeyData(own.key())
-                                .withClientKeyAlgo(own.algorithm()),
-                        "this node's certificate"));
-    }
-
-    String version() {
-        return ask(() -> client.getKubernetesVersion().getGitVersion());
+        return cluster.validCredentials()
+                .map(own -> new ClusterAccess(new ConfigBuilder(Config.empty())
+                        .withMasterUrl(cluster.apiServer().toString())
+                        .withCaCertData(cluster.authority().base64())
+                        .withClientCertData(own.certificates())
+                        .withClientKeyData(own.key())
+                        .withClientKeyAlgo(own.algorithm())));
     }
 
     Optional<Node> node(String name) {
@@ -133,7 +105,7 @@ final class ClusterAccess implements AutoCloseable {
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
                 new StateMeshException(
                         JoinErrors.NOT_ADMITTED,
-                        server + " refuses " + credential + ".",
+                        server + " refuses this node's certificate.",
                         evidence,
                         List.of("ask the zone's administrator for a new invitation: statemesh zone invite"),
                         e);

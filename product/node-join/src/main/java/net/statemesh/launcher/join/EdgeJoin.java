@@ -30,7 +30,7 @@ import net.statemesh.mesh.state.MeshFolder;
 /** Makes this machine an edge machine. Every step can be repeated, so the same command resumes or repairs a join. */
 public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps steps) {
     /** Returns empty for a dry run, which ends after the checks. */
-    public Optional<Join.Joined> run(boolean dryRun) throws IOException, InterruptedException {
+    public Optional<Joined> run(boolean dryRun) throws IOException, InterruptedException {
         try (MachineLock _ = MachineLock.take()) {
             NodeFolder folder = NodePaths.MACHINE.node();
             EnrollmentClient client = new EnrollmentClient(
@@ -50,8 +50,8 @@ public record EdgeJoin(NodeInvitation invitation, boolean installPackages, Steps
             steps.done(
                     "router",
                     "serves the zone's applications at " + machine.profile().address());
-            return Optional.of(new Join.Joined(
-                    zone.name(), invitation.node(), "", key.address().toString(), 0, ""));
+            return Optional.of(
+                    new Joined(zone.name(), invitation.node(), "", key.address().toString(), 0, ""));
         }
     }
 

@@ -60,7 +60,7 @@ public final class EnrolledJoin {
     }
 
     /** Returns empty for a dry run, which ends after the checks. */
-    public Optional<Join.Joined> run(boolean dryRun) throws IOException, InterruptedException {
+    public Optional<Joined> run(boolean dryRun) throws IOException, InterruptedException {
         try (MachineLock _ = MachineLock.take()) {
             Optional<SigningKey> operatorKey = options.operatorKey().map(KeyFile::read);
             Capabilities hardware = Preflight.detect(Places.DATA, null, null);
@@ -155,22 +155,22 @@ public final class EnrolledJoin {
     }
 
     /** Comes last, because the zone's own chain is reached through the mesh. */
-    private Join.Joined registerTower(ZoneProfile zone, Placement.EnrolledNode node, Optional<SigningKey> operatorKey)
+    private Joined registerTower(ZoneProfile zone, Placement.EnrolledNode node, Optional<SigningKey> operatorKey)
             throws IOException, InterruptedException {
         String nodeKey = TowerKeys.nodeAddress().orElseThrow();
         if (zone.rpc().isEmpty()) {
             steps.done("tower", "none is needed, because the zone has no elections");
-            return new Join.Joined(zone.name(), invitation.node(), "", nodeKey, 0, "");
+            return new Joined(zone.name(), invitation.node(), "", nodeKey, 0, "");
         }
-        TowerSeat tower = new TowerSeat(
-                zone.name(), invitation.node(), zone.rpc(), steps, new HostTower(services, Optional.of(node)));
+        TowerSeat tower = new TowerSeat(zone.name(), invitation.node(), zone.rpc(), steps);
+        HostTower service = new HostTower(services, node);
         tower.check(operatorKey);
-        Operator operator = tower.keys(operatorKey);
+        Operator operator = tower.keys(operatorKey, service);
         recordMembership(zone, operator.address().toString());
-        tower.take(operator);
+        tower.take(operator, service);
         EarningsNote.save(Membership.read().orElseThrow(), steps);
-        ZoneElection.Chance election = tower.firstElection(operator);
-        return new Join.Joined(
+        ZoneElection.Chance election = tower.firstElection(operator, service);
+        return new Joined(
                 zone.name(),
                 invitation.node(),
                 operator.address().toString(),

@@ -34,14 +34,10 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
             steps.attempt("drain", force, () -> drain(folder));
             if (!membership.rpc().isEmpty() && !membership.operator().isEmpty()) {
                 EarningsNote.save(membership, steps);
-                TowerSeat tower = new TowerSeat(
-                        membership.zone(),
-                        membership.node(),
-                        membership.rpc(),
-                        steps,
-                        new HostTower(services, Optional.empty()));
-                steps.attempt("tower", force, tower::giveUp);
-                tower.forget();
+                TowerSeat tower = new TowerSeat(membership.zone(), membership.node(), membership.rpc(), steps);
+                Runnable stop = () -> services.remove(HostTower.NAME);
+                steps.attempt("tower", force, () -> tower.giveUp(stop));
+                tower.forget(stop);
             }
             PrivateFile.write(DRAINED, "");
         }
@@ -62,11 +58,7 @@ record EnrolledLeave(Membership membership, Steps steps, boolean force) {
 
     private void drain(NodeFolder folder) throws InterruptedException {
         try (ClusterAccess access = ClusterAccess.enrolled(folder)) {
-            KubernetesSeat.drain(
-                    access,
-                    membership.node(),
-                    steps,
-                    "to stay, ask the zone's administrator to run: statemesh node uncordon " + membership.node());
+            KubernetesSeat.drain(access, membership.node(), steps);
         }
     }
 

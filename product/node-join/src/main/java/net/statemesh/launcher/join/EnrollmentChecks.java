@@ -53,7 +53,7 @@ final class EnrollmentChecks {
 
     /** Fails if the machine belongs to another zone, or has another name in this one. */
     static void requireSameZone(NodeInvitation invitation, NodeFolder folder) throws IOException {
-        Membership.nodeName(Membership.read(), invitation.zone(), invitation.node(), "");
+        Membership.requireName(Membership.read(), invitation.zone(), invitation.node());
 
         if (authorities(invitation, folder).isEmpty() || Files.exists(Places.CLUSTER)) {
             throw EnrollmentErrors.error(

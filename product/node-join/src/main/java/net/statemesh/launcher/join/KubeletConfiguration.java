@@ -63,7 +63,7 @@ record KubeletConfiguration(
                 .put("tlsPrivateKeyFile", folder.key().toString())
                 .put("enableSystemLogHandler", false)
                 .put("enableProfilingHandler", false)
-                .put("containerRuntimeEndpoint", "unix://" + KubeletFiles.SOCKET)
+                .put("containerRuntimeEndpoint", "unix://" + ContainerdPaths.SOCKET)
                 .put("imageServiceEndpoint", "unix://" + ContainerdPaths.IMAGES_SOCKET)
                 .put("cgroupDriver", systemd ? "systemd" : "cgroupfs")
                 .put("cgroupRoot", cgroupRoot)

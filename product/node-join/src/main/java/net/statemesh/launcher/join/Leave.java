@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import net.statemesh.launcher.host.PackagedUnit;
 import net.statemesh.launcher.process.Command;
 
 /** Takes this machine out of its zone: its replicas first, while it is still elected. It can be run again at any point. */
@@ -28,12 +29,13 @@ public final class Leave {
             }
             Optional<KubernetesSeat> kubernetes =
                     ClusterRecord.read().map(cluster -> new KubernetesSeat(cluster, membership.node(), steps));
-            TowerSeat tower = new TowerSeat(membership.zone(), membership.node(), membership.rpc(), steps, Unit.TOWER);
+            TowerSeat tower = new TowerSeat(membership.zone(), membership.node(), membership.rpc(), steps);
+            Runnable stop = new PackagedUnit("statemesh-tower.service")::stop;
             if (kubernetes.isPresent()) {
                 steps.attempt("drain", force, kubernetes.get()::drain);
             }
-            steps.attempt("tower", force, tower::giveUp);
-            tower.forget();
+            steps.attempt("tower", force, () -> tower.giveUp(stop));
+            tower.forget(stop);
             if (kubernetes.isPresent()) {
                 steps.attempt("kubernetes", force, kubernetes.get()::giveUp);
             }

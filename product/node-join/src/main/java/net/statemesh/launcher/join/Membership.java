@@ -3,11 +3,9 @@ package net.statemesh.launcher.join;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code node.json}, for all to read: it is there from the first step of joining to the last one of leaving.
@@ -20,21 +18,18 @@ public record Membership(String zone, String node, List<String> rpc, String oper
         return NodeRecords.read(Places.MEMBERSHIP, Membership.class);
     }
 
-    /** The name under which a machine joins: the one that it has in the zone, else the one asked for, else its host's. Pure. */
-    static String nodeName(Optional<Membership> present, String zone, @Nullable String asked, String hostname) {
-        // a kubelet makes its name lower case, and could then not use a certificate for the name as it was
-        String name = asked != null ? asked : present.map(Membership::node).orElse(hostname.toLowerCase(Locale.ROOT));
+    /** Fails unless the machine can join the zone under this name. Pure. */
+    static void requireName(Optional<Membership> present, String zone, String name) {
         // it becomes the value of the label kubernetes.io/hostname
         if (!Hostnames.isDnsName(name) || name.length() > Hostnames.MAX_LABEL_LENGTH) {
             throw new StateMeshException(
                     JoinErrors.BAD_NAME,
-                    (asked == null ? "the host's name" : "--name") + " is '" + name
+                    "--name is '" + name
                             + "'; a node name can have up to " + Hostnames.MAX_LABEL_LENGTH
                             + " characters from a-z, 0-9, - and dots.",
                     "--name NAME");
         }
         present.ifPresent(membership -> membership.requireSame(zone, name));
-        return name;
     }
 
     private void requireSame(String askedZone, String askedNode) {

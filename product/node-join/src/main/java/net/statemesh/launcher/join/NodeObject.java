@@ -7,14 +7,12 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ConditionTypes;
 import net.statemesh.api.Labels;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.NodeUse;
 
 /** What joining and leaving read from a machine's Node, and the merge patches (RFC 7386) that they send it. Pure. */
@@ -24,37 +22,6 @@ final class NodeObject {
     private static final String LEFT = "statemesh.net/left";
 
     private NodeObject() {}
-
-    /** Kubernetes would let a second machine take the name, and both would fight over the pods. */
-    static void requireFree(Node node, Optional<String> ownKey) {
-        String key = node.getMetadata().getLabels().get(Labels.NODE_KEY);
-        boolean free =
-                key == null ? node.getMetadata().getAnnotations().containsKey(LEFT) : ownKey.equals(Optional.of(key));
-        if (!free) {
-            String name = node.getMetadata().getName();
-            throw new StateMeshException(
-                    JoinErrors.BAD_NAME,
-                    "the zone has another machine with the name '" + name + "'; nothing was changed.",
-                    "choose another one: --name NAME",
-                    "if that machine is gone, the zone's administrator frees the name: kubectl delete node " + name);
-        }
-    }
-
-    /** A kubelet sets labels only on a Node that it makes. Takes back the operator's own drain, and nobody else's. */
-    static ObjectNode joining(Node node, Map<String, String> labels) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        labels.forEach(patch.withObject("/metadata/labels")::put);
-        ObjectNode annotations = patch.withObject("/metadata/annotations").putNull(LEFT);
-        NodeUse use = NodeUse.ignoringPause(node);
-        if (use.drainedBy().equals(LEAVER)) {
-            annotations.putNull(Annotations.DRAINED_BY);
-            if (use.cordonedBy().equals(LEAVER)) {
-                annotations.putNull(Annotations.CORDONED_BY);
-                patch.withObject("/spec").putNull("unschedulable");
-            }
-        }
-        return patch;
-    }
 
     static ObjectNode draining(Node node) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -59,7 +59,7 @@ public final class OpenJoin {
             boolean dryRun) {}
 
     /** The chosen zone, and the node unless this was a dry run or the operator declined. */
-    public record Outcome(String zone, Optional<Join.Joined> joined) {}
+    public record Outcome(String zone, Optional<Joined> joined) {}
 
     private record Application(String zone, Allocatable offer, Optional<NodeInvitation> invitation) {}
 
@@ -104,7 +104,7 @@ public final class OpenJoin {
                     ? present.map(Membership::node).orElse("")
                     : NodeNames.require(request.name());
             if (present.isPresent()) {
-                Membership.nodeName(present, zone, name, "");
+                Membership.requireName(present, zone, name);
                 BondRecord bond = BondRecord.of(zone)
                         .orElseThrow(() -> EnrollmentErrors.error(
                                 JoinErrors.JOINED_OTHERWISE,
@@ -171,8 +171,7 @@ public final class OpenJoin {
         Allocatable offer = showOffer(node, zone);
         JoinAccounts accounts = JoinAccounts.of(key, request.ownerKey());
         SigningKey payer = accounts.payer();
-        new TowerSeat(zone.name(), name.isEmpty() ? "unnamed" : name, List.of(node.url()), steps, Unit.TOWER)
-                .check(key);
+        new TowerSeat(zone.name(), name.isEmpty() ? "unnamed" : name, List.of(node.url()), steps).check(key);
         NodeBond bond = new NodeBond(node, zone.name(), payer, steps);
         BigInteger bondWei = zone.terms().terms().bondWei();
         requireFunds(accounts, bond, bondWei);

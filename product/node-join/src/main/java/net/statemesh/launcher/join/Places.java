@@ -12,9 +12,7 @@ public final class Places {
 
     static final Path MEMBERSHIP = SETTINGS.resolve("node.json");
     static final Path TOWER_CONFIG = NodePaths.MACHINE.towerConfig();
-    static final Path KUBERNETES = SETTINGS.resolve("kubernetes");
-    static final Path CLUSTER = KUBERNETES.resolve("cluster.json");
-    static final Path AUTHORITY = KUBERNETES.resolve("ca.crt");
+    static final Path CLUSTER = SETTINGS.resolve("kubernetes/cluster.json");
     static final Path DATA = NodePaths.MACHINE.data();
     static final Path TOWER = DATA.resolve("tower");
     static final Path STOP_NODE = Path.of("/usr/lib/statemesh/bin/stop-node");

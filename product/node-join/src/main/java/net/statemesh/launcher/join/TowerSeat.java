@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
@@ -22,7 +21,6 @@ import net.statemesh.client.TowerRegistry;
 import net.statemesh.client.ZoneElection;
 import net.statemesh.contracts.Tower;
 import net.statemesh.evm.crypto.SigningKey;
-import net.statemesh.launcher.folder.PrivateFile;
 import net.statemesh.launcher.preflight.Ports;
 import net.statemesh.launcher.supervisor.Listening;
 import net.statemesh.tower.Operator;
@@ -38,10 +36,8 @@ final class TowerSeat {
     private final TowerConfig config;
     private final TowerRegistry registry;
     private final Steps steps;
-    private final TowerUnit unit;
 
-    TowerSeat(String zone, String node, List<String> rpc, Steps steps, TowerUnit unit) {
-        this.unit = unit;
+    TowerSeat(String zone, String node, List<String> rpc, Steps steps) {
         this.config = new TowerConfig(Places.TOWER, rpc, zone, node, null);
         this.registry = new TowerRegistry(rpc);
         this.steps = steps;
@@ -69,7 +65,7 @@ final class TowerSeat {
     }
 
     /** Makes the keys that are missing. */
-    Operator keys(Optional<SigningKey> brought) {
+    Operator keys(Optional<SigningKey> brought, HostTower unit) {
         TowerKeys.makeFolder();
         brought.filter(TowerSeat::isNew).ifPresent(key -> {
             unit.stop();
@@ -82,7 +78,7 @@ final class TowerSeat {
         return operator;
     }
 
-    void take(Operator operator) throws IOException, InterruptedException {
+    void take(Operator operator, HostTower unit) throws IOException, InterruptedException {
         steps.await(
                 "admission",
                 () -> operator.missingAdmission(registry.now()),
@@ -90,17 +86,19 @@ final class TowerSeat {
         steps.await("money", () -> lackingMoney(operator), "or use an account that has the funds: --operator-key FILE");
         operator.checkRegistration(registry.now());
         TowerConfig service = serviceConfig();
-        unit.runWith(Map.of(Places.TOWER_CONFIG, service.toJson() + "\n"), PrivateFile::publish);
-        steps.await(STEP, () -> lackingService(operator, service), unit.logCommand());
+        unit.runWith(service);
+        steps.await(STEP, () -> lackingService(operator, service, unit), unit.logCommand());
         operator.register(registry.now());
         if (registry.now().towers().rules().slotSeconds() <= SHORT_SLOT_SECONDS) {
-            steps.await(STEP, () -> lackingProof(operator), unit.logCommand());
+            steps.await(STEP, () -> lackingProof(operator, unit), unit.logCommand());
         }
         steps.done(
-                STEP, "registered as " + config.node() + " in " + config.zone() + "; " + unit.service() + " builds it");
+                STEP,
+                "registered as " + config.node() + " in " + config.zone() + "; the service " + HostTower.NAME
+                        + " builds it");
     }
 
-    ZoneElection.Chance firstElection(Operator operator) {
+    ZoneElection.Chance firstElection(Operator operator, HostTower unit) {
         unit.requireAlive();
         ChainState chain = registry.now();
         ZoneElection.Chance election = ZoneElection.of(chain.towers(), config.zone())
@@ -114,17 +112,17 @@ final class TowerSeat {
     }
 
     /** While the chain is away, the service runs on. */
-    void giveUp() {
+    void giveUp(Runnable stopService) {
         ChainState chain = registry.now();
-        unit.stop();
+        stopService.run();
         new Operator(config).leave(chain);
         steps.done(STEP, "deregistered on the chain");
     }
 
     /** Removes all but the keys. */
-    void forget() throws IOException {
+    void forget(Runnable stopService) throws IOException {
         Files.deleteIfExists(Places.TOWER_CONFIG);
-        unit.stop();
+        stopService.run();
         TowerKeys.makeFolder();
         try (Stream<Path> files = Files.list(Places.TOWER)) {
             for (Path file : files.filter(Files::isRegularFile)
@@ -154,7 +152,7 @@ final class TowerSeat {
     }
 
     /** Slots count from the registration. The service registers an account's first tower itself, but none after a deregistration. */
-    private Optional<String> lackingService(Operator operator, TowerConfig service) {
+    private Optional<String> lackingService(Operator operator, TowerConfig service, HostTower unit) {
         unit.requireAlive();
         String status = service.statusListen();
         if (status != null && !Listening.at(status)) {
@@ -165,7 +163,7 @@ final class TowerSeat {
                 : Optional.empty();
     }
 
-    private Optional<String> lackingProof(Operator operator) {
+    private Optional<String> lackingProof(Operator operator, HostTower unit) {
         unit.requireAlive();
         return operator.tower(registry.now())
                 .filter(tower -> tower.height() == 0)

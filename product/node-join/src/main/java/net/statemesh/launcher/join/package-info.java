@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * Joins a machine to a zone, and removes it. Start with {@link net.statemesh.launcher.join.EnrolledJoin} for a zone with control machines, and
- * with {@link net.statemesh.launcher.join.Join} for an existing cluster.
- */
+/** Joins a machine to a zone, and removes it. Start with {@link net.statemesh.launcher.join.EnrolledJoin}. */
 @NullMarked
 package net.statemesh.launcher.join;
 

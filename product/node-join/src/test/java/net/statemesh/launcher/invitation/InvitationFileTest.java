@@ -9,20 +9,47 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.identity.CertificateAuthority;
+import net.statemesh.identity.PemFiles;
+import net.statemesh.join.protocol.InvitationToken;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class InvitationFileTest {
-    private static final Invitation PROD = Invitations.toProd();
-    private static final String TEXT = InvitationJson.write(PROD);
+    private static final NodeInvitation PROD = new NodeInvitation(
+            "prod",
+            "berlin-1",
+            List.of(URI.create("https://192.0.2.1:7443")),
+            new ClusterAuthority(PemFiles.text(CertificateAuthority.create(
+                            "cluster", List.of(), Duration.ofDays(1), Clock.systemUTC(), new SecureRandom())
+                    .identity()
+                    .chain())),
+            InvitationToken.random(),
+            Instant.parse("2030-01-31T12:00:00Z"));
+    private static final String TEXT = PROD.toJson();
+    private static final String SECRET = PROD.token().secret();
+
+    @Test
+    void invitationToAnExistingClusterIsRefusedAndPointsToZoneCreate() {
+        assertThatThrownBy(() -> read("{\"format\": 1, \"zone\": \"prod\", \"agent\": \"kubelet\"}"))
+                .isInstanceOfSatisfying(StateMeshException.class, e -> {
+                    assertThat(e.code()).isEqualTo(InvitationErrors.NO_INVITATIONS);
+                    assertThat(e.next()).anyMatch(step -> step.endsWith("statemesh zone create"));
+                });
+    }
 
     @Test
     void comesBackAsItWasWrittenAlsoByWayOfWindowsAndMail() {
@@ -34,22 +61,18 @@ class InvitationFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format         | 2                        | format is 2; the accepted value is 1
-            zone           | null                     | zone is missing
-            zone           | "Prod"                   | zone is "Prod"
-            agent          | "docker"                 | the accepted value is kubelet or k3s
-            apiServer      | "http://api.example.net" | the accepted value is https://
-            apiServer      | "api"                    | the accepted value is https://
-            authority      | "none"                   | the accepted value is a certificate
-            expires        | "tomorrow"               | expires is "tomorrow"
-            rpc            | []                       | one URL or more
-            rpc            | ["ws://example.net"]     | rpc is "ws://example.net"
-            registry       | "../../etc"              | registry is "../../etc"
-            labels         | {"a": "b --v=9"}         | labels.a is "b --v=9"
-            labels         | {"kubernetes.io/a": "b"} | a kubelet may give itself
-            clusterDns     | ["10.1"]                 | the accepted value is an IP address
-            signedKubelets | "yes"                    | true or false
-            lables         | {}                       | there is no field 'lables'
+            format    | 3                   | format is 3; the accepted value is 2
+            zone      | null                | zone is missing
+            zone      | "Prod"              | zone is "Prod"
+            node      | "../etc"            | node is "../etc"
+            servers   | []                  | servers is []
+            servers   | ["http://a:7443"]   | the accepted value is https://HOST:PORT
+            servers   | ["https://a:99999"] | the accepted value is https://HOST:PORT
+            authority | "none"              | the accepted value is a certificate
+            token     | "truncated"         | token is missing or damaged
+            expires   | "tomorrow"          | expires is "tomorrow"
+            edge      | "yes"               | true or false
+            labels    | {}                  | there is no field 'labels'
             """)
     void wrongFieldIsNamed(String field, String value, String said) throws IOException {
         JsonMapper json = new JsonMapper();
@@ -64,8 +87,8 @@ class InvitationFileTest {
     @Test
     void everyCutIsRefusedAndNothingShowsTheSecret() {
         List<String> damaged = new ArrayList<>(List.of(
-                TEXT.replace("abcdef.", "abcde."),
-                TEXT.replace("\"abcdef.", "x"),
+                TEXT.replace(SECRET, SECRET + "0"),
+                TEXT.replace("\"" + SECRET, "x" + SECRET),
                 TEXT + TEXT,
                 " ".repeat(1 << 20) + TEXT));
         for (int length = 0; length < TEXT.length(); length++) {
@@ -75,12 +98,12 @@ class InvitationFileTest {
             assertThatThrownBy(() -> read(text))
                     .isInstanceOf(StateMeshException.class)
                     .hasNoCause()
-                    .hasMessageNotContaining(Invitations.SECRET);
+                    .hasMessageNotContaining(SECRET);
         }
         assertThatThrownBy(() -> InvitationFile.read(TEXT, InputStream.nullInputStream(), List.of()))
                 .hasMessageContaining("the invitation itself")
-                .hasMessageNotContaining(Invitations.SECRET);
-        assertThat(PROD.toString()).doesNotContain(Invitations.SECRET);
+                .hasMessageNotContaining(SECRET);
+        assertThat(PROD.toString()).doesNotContain(SECRET);
     }
 
     @Test
@@ -94,7 +117,7 @@ class InvitationFileTest {
                         e -> assertThat(e.evidence()).contains("no file " + folder.resolve("other.invitation")));
     }
 
-    private static Invitation read(String text) {
+    private static NodeInvitation read(String text) {
         return InvitationFile.read("-", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), List.of());
     }
 }

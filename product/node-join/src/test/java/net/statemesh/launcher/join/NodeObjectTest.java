@@ -2,7 +2,6 @@
 package net.statemesh.launcher.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import net.statemesh.api.Labels;
 import net.statemesh.api.node.NodeUse;
 import org.junit.jupiter.api.Test;
@@ -30,35 +28,13 @@ class NodeObjectTest {
             .build();
 
     @Test
-    void nameIsFreeForItsOwnerAndOnceHeHasLeft() throws IOException {
-        NodeObject.requireFree(JOINED, Optional.of("0xab"));
-        NodeObject.requireFree(patched(JOINED, NodeObject.left(Instant.EPOCH)), Optional.empty());
-        Node withoutTower = new NodeBuilder()
-                .withNewMetadata()
-                .withName("one")
-                .endMetadata()
-                .build();
-        assertThatThrownBy(() -> NodeObject.requireFree(JOINED, Optional.of("0xcd")))
-                .hasMessageContaining("another machine");
-        assertThatThrownBy(() -> NodeObject.requireFree(withoutTower, Optional.empty()))
-                .hasMessageContaining("another machine");
-    }
-
-    @Test
-    void joiningAgainTakesBackAllThatLeavingDid() throws IOException {
+    void leavingDrainsTheNodeAndReleasesItsKey() throws IOException {
         Node draining = patched(JOINED, NodeObject.draining(JOINED));
         assertThat(NodeUse.of(draining).stage()).isEqualTo(NodeUse.Stage.DRAINING);
         assertThat(NodeObject.whyNotDrained(draining)).isPresent();
-        Node left = patched(draining, NodeObject.left(Instant.EPOCH));
-        assertThat(patched(left, NodeObject.joining(left, LABELS))).isEqualTo(JOINED);
-    }
 
-    @Test
-    void cordonOfTheAdministratorOutlastsLeavingAndJoining() throws IOException {
-        Node cordoned =
-                JOINED.edit().editSpec().withUnschedulable(true).endSpec().build();
-        Node draining = patched(cordoned, NodeObject.draining(cordoned));
-        assertThat(patched(draining, NodeObject.joining(draining, LABELS))).isEqualTo(cordoned);
+        Node left = patched(draining, NodeObject.left(Instant.EPOCH));
+        assertThat(left.getMetadata().getLabels()).doesNotContainKey(Labels.NODE_KEY);
     }
 
     private static Node patched(Node node, ObjectNode patch) throws IOException {
