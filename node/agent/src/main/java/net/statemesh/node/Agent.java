@@ -28,7 +28,10 @@ import net.statemesh.node.event.EventQueue;
 import net.statemesh.node.health.MemberLoop;
 import net.statemesh.node.housekeeping.Housekeeping;
 import net.statemesh.node.housekeeping.VolumeUpdates;
+import net.statemesh.node.image.ContentCheck;
+import net.statemesh.node.image.DiskHeadroom;
 import net.statemesh.node.image.ImagePull;
+import net.statemesh.node.image.ScratchRuntime;
 import net.statemesh.node.kube.KubernetesApi;
 import net.statemesh.node.kube.NodeApi;
 import net.statemesh.node.network.CniConfig;
@@ -88,15 +91,17 @@ public final class Agent implements AutoCloseable {
     /**
      * Starts the agent, waiting without limit for containerd. Until the API server is available, the agent runs the
      * pods that its predecessor saved.
+     *
+     * @param scratch starts the empty containerd that verifies a pull of an image that is already cached
      */
-    public static Agent start(AgentConfig config) {
-        return start(config, KubernetesApi.open(config.nodeName(), config.kubeconfig()), Clock.systemUTC());
+    public static Agent start(AgentConfig config, ScratchRuntime.Factory scratch) {
+        return start(config, KubernetesApi.open(config.nodeName(), config.kubeconfig()), Clock.systemUTC(), scratch);
     }
 
-    static Agent start(AgentConfig config, NodeApi api, Clock clock) {
+    static Agent start(AgentConfig config, NodeApi api, Clock clock, ScratchRuntime.Factory scratch) {
         Agent agent = new Agent();
         try {
-            agent.open(config, api, clock);
+            agent.open(config, api, clock, scratch);
             return agent;
         } catch (RuntimeException e) {
             agent.close();
@@ -104,7 +109,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    private void open(AgentConfig config, NodeApi api, Clock clock) {
+    private void open(AgentConfig config, NodeApi api, Clock clock, ScratchRuntime.Factory scratch) {
         LOG.info("node={} agent starts, state={}", config.nodeName(), config.stateDirectory());
         parts.keep(api);
         PodPaths paths = new PodPaths(PrivateFiles.directory(config.stateDirectory()));
@@ -125,13 +130,19 @@ public final class Agent implements AutoCloseable {
         NodeDns dns = parts.keep(new NodeDns(
                 config.nodeName(), config.zone(), config.address(), config.podCidr(), config.stateDirectory()));
         IsolationGuard isolation = parts.keep(new IsolationGuard(api, config.nodeName()));
+        Path state = config.stateDirectory();
+        ImagePull images = new ImagePull(
+                runtime,
+                config.registry(),
+                state,
+                ContentCheck.inScratch(channel, scratch, () -> DiskHeadroom.of(state)));
         NodeServices services = new NodeServices(
                 api,
                 runtime,
                 paths,
                 cgroups,
                 new Volumes(paths, api),
-                new ImagePull(runtime, config.registry()),
+                images,
                 new Prober(runtime, http),
                 events,
                 clock,
@@ -154,6 +165,7 @@ public final class Agent implements AutoCloseable {
         });
         parts.keep(pods::abandon);
         pods.resume();
+        images.adopt(pods.all());
         parts.keep(new RuntimeWatch(runtime, new RuntimeEvents(channel), pods::seen));
         parts.keep(new Housekeeping(pods, paths, services.volumes(), runtime, clock));
         parts.keep(new VolumeUpdates(pods, services));

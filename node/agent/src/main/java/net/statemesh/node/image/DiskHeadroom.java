@@ -2,6 +2,8 @@
 package net.statemesh.node.image;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** What a disk can still take before the kubelet evicts pods. The amounts are negative beyond that point. */
@@ -16,6 +18,11 @@ public record DiskHeadroom(long bytes, long inodes) {
     @FunctionalInterface
     public interface Source {
         DiskHeadroom measure() throws IOException;
+    }
+
+    /** Measures the free bytes of a disk without a reserve, and ignores its inodes. */
+    public static DiskHeadroom of(Path folder) throws IOException {
+        return new DiskHeadroom(Files.getFileStore(folder).getUsableSpace(), Long.MAX_VALUE);
     }
 
     DiskHeadroom max(DiskHeadroom other) {

@@ -3,12 +3,18 @@ package net.statemesh.node.image;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import net.statemesh.api.access.ImageRepository;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
@@ -19,25 +25,57 @@ import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the image of a container available according to its pull policy. The zone's registry authorizes each pull for
- * the pod that needs it, and a cached image of another project is pulled again so that the registry decides. A pod that
- * has already run a cached image keeps it, even if that registry now fails or refuses.
+ * the pod that needs it, and a cached image of another project is pulled again so that the registry decides. Other
+ * registries authorize each project's first use of an image. A pod that has already run a cached image keeps it, even if
+ * its registry now fails or refuses.
  */
 public final class ImagePull {
+    private static final Logger LOG = LoggerFactory.getLogger(ImagePull.class);
+
     private final ContainerRuntime runtime;
     private final ImageOwnership ownership;
+    private final ImageGrants grants;
+    private final ContentCheck content;
 
-    /** Creates a puller for a zone without a registry. */
-    public ImagePull(ContainerRuntime runtime) {
-        this(runtime, "");
-    }
-
-    /** {@code zoneRegistry} is the host and port as they appear in image names. */
-    public ImagePull(ContainerRuntime runtime, String zoneRegistry) {
+    /**
+     * Creates a puller.
+     *
+     * @param zoneRegistry the host and port as they appear in image names, or empty
+     * @param folder keeps what the registries have authorized
+     */
+    public ImagePull(ContainerRuntime runtime, String zoneRegistry, Path folder, ContentCheck content) {
         this.runtime = runtime;
         this.ownership = new ImageOwnership(zoneRegistry);
+        this.grants = new ImageGrants(folder, runtime::images);
+        this.content = content;
+    }
+
+    /** Lets projects keep the images that these pods already run. An earlier release did not record its pulls. */
+    public void adopt(Collection<Pod> pods) {
+        for (Pod pod : pods) {
+            try {
+                grants.add(Stream.concat(
+                                pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                        .map(Container::getImage)
+                        .filter(image -> !ownership.isInZoneRegistry(image))
+                        .flatMap(image -> runtime
+                                .image(image)
+                                .filter(cached -> hasRun(pod, cached))
+                                .map(cached -> grant(pod, image, cached))
+                                .stream())
+                        .toList());
+            } catch (StateMeshException | UncheckedIOException e) {
+                LOG.warn(
+                        "pod={} its replacement will have to pull its images: {}",
+                        pod.getMetadata().getName(),
+                        e.toString());
+            }
+        }
     }
 
     /** The image is absent and the pull policy is {@code Never}. */
@@ -64,7 +102,9 @@ public final class ImagePull {
         Optional<ImageView> present = policy == PullPolicy.ALWAYS
                 ? Optional.empty()
                 : runtime.image(image)
-                        .filter(cached -> ownership.allows(namespace, image, cached) || hasRun(pod, cached));
+                        .filter(cached -> ownership.allows(namespace, image, cached)
+                                || grants.allows(namespace, cached.id())
+                                || hasRun(pod, cached));
         if (present.isPresent()) {
             return present.get().id();
         }
@@ -74,7 +114,7 @@ public final class ImagePull {
         pulling.accept(image);
         return ownership.isInZoneRegistry(image)
                 ? pullFromZone(pod, image, sandbox)
-                : pull(image, credentials(pod, image, references), sandbox);
+                : pull(pod, image, credentials(pod, image, references), sandbox);
     }
 
     /**
@@ -124,16 +164,49 @@ public final class ImagePull {
     }
 
     /** Tries each credential in turn. A null entry means an anonymous pull. */
-    private String pull(String image, List<@Nullable AuthConfig> credentials, PodSandboxConfig sandbox) {
+    private String pull(Pod pod, String image, List<@Nullable AuthConfig> credentials, PodSandboxConfig sandbox) {
         StateMeshException last = null;
         for (AuthConfig each : credentials) {
             try {
-                return runtime.pull(image, each, sandbox);
+                String pulled = runtime.pull(image, each, sandbox);
+                record(pod, image, each, pulled);
+                return pulled;
             } catch (StateMeshException e) {
                 last = e;
             }
         }
         throw Objects.requireNonNull(last, "credentials");
+    }
+
+    /** Throws unless the image really came from the registry that has just authorized the pull. */
+    private void record(Pod pod, String image, @Nullable AuthConfig credentials, String pulled) {
+        try {
+            ImageView cached = runtime.image(pulled).orElseThrow(() -> new IOException("it has left the cache"));
+            ImageGrants.Grant grant = grant(pod, image, cached);
+            if (ImageOwnership.hasOtherSource(cached, grant.repository())
+                    && !grants.hasServed(grant.repository(), cached.id())) {
+                content.require(image, credentials, cached.id());
+            }
+            grants.add(List.of(grant));
+        } catch (IOException | UncheckedIOException | StatusRuntimeException e) {
+            throw unverified(image, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unverified(image, e);
+        }
+    }
+
+    private static ImageGrants.Grant grant(Pod pod, String image, ImageView cached) {
+        return new ImageGrants.Grant(pod.getMetadata().getNamespace(), VerifiedImages.repositoryOf(image), cached.id());
+    }
+
+    private static StateMeshException unverified(String image, Exception cause) {
+        return new StateMeshException(
+                NodeErrors.RUNTIME,
+                "the image " + image + " could not be verified: " + cause.getMessage(),
+                List.of(),
+                List.of(),
+                cause);
     }
 
     private static List<@Nullable AuthConfig> credentials(Pod pod, String image, References references) {

@@ -25,6 +25,7 @@ import net.statemesh.kube.embedded.authz.NodeLabels;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.machine.SystemProgram;
 import net.statemesh.node.Agent;
+import net.statemesh.node.AgentAccess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ class ApiStreamsTest {
                 new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES)));
         kubeconfig = kubeconfig("admin", "admin");
         kubeconfig("node", "kubeconfig");
-        agent = Agent.start(node.config());
+        agent = Agent.start(node.config(), AgentAccess.NO_SCRATCH);
         await().atMost(SOON)
                 .until(() -> kubectl("get", "node", node.namespace()).exitCode() == 0);
     }

@@ -81,7 +81,7 @@ class PodWorkersTest {
                 paths,
                 new PodCgroups(CgroupLayout.detect(folder.resolve("cgroup")), "/pods"),
                 new Volumes(paths),
-                new ImagePull(runtime),
+                new ImagePull(runtime, "", folder, (_, _, _) -> {}),
                 new Prober(runtime, http),
                 events,
                 Clock.systemUTC(),

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.node.NodeErrors;
 import net.statemesh.node.container.References;
@@ -22,6 +26,7 @@ import net.statemesh.node.cri.wire.PodSandboxConfig;
 import net.statemesh.node.image.ImagePull;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose cache holds an image of the project {@code shop}. */
 class PrivateImagesTest {
@@ -31,24 +36,46 @@ class PrivateImagesTest {
     private static final String BY_TAG = REGISTRY + "/shop/web:1";
     private static final String BY_DIGEST = REGISTRY + "/shop/web@sha256:" + "ab".repeat(32);
 
-    private final Cache runtime = new Cache();
+    private static final String EXTERNAL = "registry.example/team/app:1";
 
-    /** Finds its one image by any reference, and fails every pull. */
+    private final Cache runtime = new Cache();
+    private final List<String> checked = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    /** Finds its one image by any reference, and fails every pull that it is not told to serve. */
     private static final class Cache extends NoRuntime {
         final List<String> tags = new ArrayList<>(List.of(BY_TAG));
         final List<String> pulledAs = new ArrayList<>();
+        final List<String> digests = new ArrayList<>(List.of(BY_DIGEST));
+        final Set<String> served = new HashSet<>();
         PodView pod = PodView.NOTHING;
 
         @Override
         public Optional<ImageView> image(String reference) {
-            return Optional.of(new ImageView(ID, tags, List.of(BY_DIGEST), 1, "", false));
+            return Optional.of(new ImageView(ID, tags, digests, 1, "", false));
         }
 
         @Override
         public String pull(String reference, @Nullable AuthConfig credentials, PodSandboxConfig sandbox) {
             pulledAs.add(credentials == null ? "" : credentials.getUsername() + ":" + credentials.getPassword());
+            if (served.contains(reference)) {
+                addPulled(reference);
+                return ID;
+            }
             throw new StateMeshException(
                     NodeErrors.RUNTIME, "server message: insufficient_scope", List.of(), List.of());
+        }
+
+        void addPulled(String tag) {
+            tags.add(tag);
+            digests.add(tag.replace(":1", "@sha256:" + "ab".repeat(32)));
+        }
+
+        @Override
+        public List<ImageView> images() {
+            return image(ID).stream().toList();
         }
 
         @Override
@@ -84,6 +111,66 @@ class PrivateImagesTest {
 
     @Test
     void containerRestartsFromTheCacheWhileTheTokenServiceIsDown() throws Exception {
+        containerHasRun();
+
+        assertThat(ensure("shop", BY_TAG, "Always")).isEqualTo(ID);
+        assertThat(ensure("shared-with", BY_TAG, "IfNotPresent")).isEqualTo(ID);
+    }
+
+    @Test
+    void registryAuthorizesEachProjectsFirstUseOfAnExternalImage() throws Exception {
+        runtime.tags.clear();
+        runtime.digests.clear();
+        runtime.served.add(EXTERNAL);
+        ensure("shop", EXTERNAL, "Always");
+        runtime.served.clear();
+
+        for (String reference : List.of(EXTERNAL, runtime.digests.getFirst(), ID, "3f")) {
+            assertThatThrownBy(() -> ensure("blog", reference, "IfNotPresent"), reference)
+                    .hasMessageContaining("insufficient_scope");
+            assertThat(ensure("shop", reference, "IfNotPresent")).isEqualTo(ID);
+        }
+        assertThat(checked).isEmpty();
+    }
+
+    @Test
+    void registryThatOnlyKnowsTheDigestOfACachedImageGivesNoAccess() {
+        runtime.served.add("thief.example/copy:1");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> ensure("blog", "thief.example/copy:1", "IfNotPresent"))
+                    .hasMessageContaining("could not be verified");
+        }
+    }
+
+    @Test
+    void publicImageStaysUsableAfterAProjectHasCopiedItAndIsVerifiedOnce() throws Exception {
+        runtime.served.add(EXTERNAL);
+
+        assertThat(ensure("blog", EXTERNAL, "IfNotPresent")).isEqualTo(ID);
+        assertThat(ensure("wiki", EXTERNAL, "IfNotPresent")).isEqualTo(ID);
+        assertThat(checked).containsExactly(EXTERNAL);
+    }
+
+    @Test
+    void importedImageNeedsNoRegistry() throws Exception {
+        runtime.tags.add("docker.io/library/nginx:1");
+
+        assertThat(ensure("blog", "nginx:1", "Never")).isEqualTo(ID);
+    }
+
+    @Test
+    void projectKeepsWhatItRanUnderAnEarlierRelease() throws Exception {
+        runtime.addPulled(EXTERNAL);
+        containerHasRun();
+        images().adopt(List.of(pod("blog", EXTERNAL, "IfNotPresent")));
+        runtime.pod = PodView.NOTHING;
+
+        assertThat(ensure("blog", EXTERNAL, "IfNotPresent")).isEqualTo(ID);
+        assertThatThrownBy(() -> ensure("wiki", EXTERNAL, "Never")).isInstanceOf(ImagePull.NeverPulled.class);
+    }
+
+    private void containerHasRun() {
         ContainerView ended = new ContainerView(
                 "c",
                 "s",
@@ -100,20 +187,20 @@ class PrivateImagesTest {
                 BY_DIGEST,
                 Map.of());
         runtime.pod = new PodView(List.of(), List.of(ended));
-
-        assertThat(ensure("shop", BY_TAG, "Always")).isEqualTo(ID);
-        assertThat(ensure("shared-with", BY_TAG, "IfNotPresent")).isEqualTo(ID);
     }
 
-    @Test
-    void publicImageStaysUsableAfterAProjectHasCopiedIt() throws Exception {
-        runtime.tags.add("docker.io/library/nginx:1");
-
-        assertThat(ensure("blog", "nginx:1", "Never")).isEqualTo(ID);
+    /** Each call stands for a restart of the agent. */
+    private ImagePull images() {
+        return new ImagePull(runtime, REGISTRY, folder, (reference, _, _) -> {
+            checked.add(reference);
+            if (!reference.equals(EXTERNAL)) {
+                throw new IOException("not found");
+            }
+        });
     }
 
-    private String ensure(String project, String image, String policy) throws ImagePull.NeverPulled {
-        Pod pod = new PodBuilder()
+    private static Pod pod(String project, String image, String policy) {
+        return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(project)
                 .withName("web-1")
@@ -127,6 +214,10 @@ class PrivateImagesTest {
                 .endContainer()
                 .endSpec()
                 .build();
+    }
+
+    private String ensure(String project, String image, String policy) throws ImagePull.NeverPulled {
+        Pod pod = pod(project, image, policy);
         References none = new References() {
             @Override
             public Optional<Map<String, byte[]>> secret(String name) {
@@ -138,8 +229,7 @@ class PrivateImagesTest {
                 return Optional.empty();
             }
         };
-        return new ImagePull(runtime, REGISTRY)
-                .ensure(
+        return images().ensure(
                         pod,
                         pod.getSpec().getContainers().getFirst(),
                         PodSandboxConfig.getDefaultInstance(),

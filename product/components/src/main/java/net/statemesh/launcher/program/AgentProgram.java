@@ -107,8 +107,11 @@ public final class AgentProgram implements Program {
         AgentConfig config = AgentConfig.read(options.file("--config"));
         Ipv4Range machines = ZoneRanges.ofNodes(Ipv4Range.of(config.address()));
         Path nodeKey = config.stateDirectory().resolveSibling("tower").resolve(Operator.NODE_KEY);
+        ScratchContainerd.Place scratch =
+                ContainerdProgram.scratch(config.stateDirectory().resolveSibling(""));
+        ScratchContainerd.removeAll(scratch.root(), scratch.state());
         try (RoleLife life = new RoleLife();
-                Agent agent = Agent.start(config);
+                Agent agent = Agent.start(config, () -> ScratchContainerd.start(scratch));
                 NodeMeter _ =
                         Meters.onNode(config.address(), machines, config.stateDirectory(), nodeKey, agent.usage())) {
             life.untilSignalled();

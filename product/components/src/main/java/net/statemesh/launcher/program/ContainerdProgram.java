@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.images.PauseImage;
 import net.statemesh.join.client.NodeFolder;
@@ -53,6 +54,12 @@ final class ContainerdProgram implements Program {
     /** Where containerd reads how pods are connected, which the node's agent writes. */
     static Path networks(ZoneFolder folder, String node) {
         return folder.node(node).resolve("cni");
+    }
+
+    /** Where the agent of the virtual node in {@code home} runs further containerds. */
+    static ScratchContainerd.Place scratch(Path home) {
+        return new ScratchContainerd.Place(
+                home.resolve("containerd"), STATE, home.resolve("certs.d"), UnaryOperator.identity());
     }
 
     @Override

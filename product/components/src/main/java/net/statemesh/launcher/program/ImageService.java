@@ -23,7 +23,7 @@ final class ImageService {
 
     static Daemon start(NodePaths paths, String registry, ScratchRuntime.Factory runtimes) {
         return Daemon.start("image-service", Set.of(IOException.class), () -> {
-            ScratchContainerd.removeAll(paths);
+            ScratchContainerd.removeAll(paths.containerd(), ContainerdPaths.STATE);
             Files.createDirectories(ContainerdPaths.STATE);
             try (CriChannel containerd = CriChannel.open(ContainerdPaths.SOCKET);
                     var _ = new ImageProxy(containerd, paths.containerd(), registry, runtimes, () -> headroom(paths))

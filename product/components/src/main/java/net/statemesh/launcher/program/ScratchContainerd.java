@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.images.PauseImage;
@@ -51,18 +53,38 @@ final class ScratchContainerd implements ScratchRuntime {
     private final Thread parent;
     private volatile String log = "";
 
-    private ScratchContainerd(NodePaths paths, String searchPath) {
+    /**
+     * Where the containerds of one node keep their files, and how they run.
+     *
+     * @param root the data folder of the node's containerd
+     * @param state its folder for sockets
+     * @param registries its {@code config_path}
+     * @param launcher turns containerd's command into the one that starts it
+     */
+    record Place(Path root, Path state, Path registries, UnaryOperator<List<String>> launcher) {}
+
+    private ScratchContainerd(Place place) {
         String name = UUID.randomUUID().toString();
-        root = paths.containerd().resolve(FOLDER).resolve(name);
-        state = ContainerdPaths.STATE.resolve(FOLDER).resolve(name);
+        root = place.root().resolve(FOLDER).resolve(name);
+        state = place.state().resolve(FOLDER).resolve(name);
         channel = CriChannel.open(socket());
-        parent = Thread.ofPlatform().daemon().name("scratch-containerd").unstarted(() -> run(searchPath));
+        parent = Thread.ofPlatform().daemon().name("scratch-containerd").unstarted(() -> run(place.launcher()));
     }
 
+    /** Starts one on an enrolled node, behind the firewall of its pulls. */
     static ScratchContainerd start(NodePaths paths, String searchPath) throws IOException, InterruptedException {
-        ScratchContainerd scratch = new ScratchContainerd(paths, searchPath);
+        return start(new Place(
+                paths.containerd(),
+                ContainerdPaths.STATE,
+                new RegistryMirrors(paths.node()).directory(),
+                command -> PullFirewall.confine(Stream.concat(Stream.of("env", "PATH=" + searchPath), command.stream())
+                        .toList())));
+    }
+
+    static ScratchContainerd start(Place place) throws IOException, InterruptedException {
+        ScratchContainerd scratch = new ScratchContainerd(place);
         try {
-            scratch.configure(new RegistryMirrors(paths.node()).directory());
+            scratch.configure(place.registries());
             scratch.parent.start();
             scratch.awaitReady();
             return scratch;
@@ -72,9 +94,9 @@ final class ScratchContainerd implements ScratchRuntime {
         }
     }
 
-    /** Removes what a killed node service has left. */
-    static void removeAll(NodePaths paths) {
-        remove(paths.containerd().resolve(FOLDER), ContainerdPaths.STATE.resolve(FOLDER));
+    /** Removes what a killed agent or node service has left. */
+    static void removeAll(Path root, Path state) {
+        remove(root.resolve(FOLDER), state.resolve(FOLDER));
     }
 
     @Override
@@ -108,10 +130,8 @@ final class ScratchContainerd implements ScratchRuntime {
     }
 
     /** The kernel kills the process when this thread ends. It holds a lock on its folder until it has exited. */
-    private void run(String searchPath) {
+    private void run(UnaryOperator<List<String>> launcher) {
         List<String> command = List.of(
-                "env",
-                "PATH=" + searchPath,
                 "setpriv",
                 "--pdeathsig=KILL",
                 "flock",
@@ -120,7 +140,7 @@ final class ScratchContainerd implements ScratchRuntime {
                 "containerd",
                 "--config=" + config());
         try {
-            log = SystemProgram.of(PullFirewall.confine(command))
+            log = SystemProgram.of(launcher.apply(command))
                     .limit(MAX_LIFETIME)
                     .keep(LOG_BYTES)
                     .run()

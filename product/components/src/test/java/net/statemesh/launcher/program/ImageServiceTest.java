@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import net.statemesh.cluster.Sha256;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.daemon.Daemon;
@@ -36,6 +37,8 @@ import net.statemesh.node.cri.ImageView;
 import net.statemesh.node.cri.wire.AuthConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
 import net.statemesh.node.cri.wire.PodSandboxMetadata;
+import net.statemesh.node.image.ContentCheck;
+import net.statemesh.node.image.DiskHeadroom;
 import net.statemesh.node.image.ImageProxy;
 import net.statemesh.storage.disk.Libc;
 import org.junit.jupiter.api.Tag;
@@ -89,6 +92,7 @@ class ImageServiceTest implements IsolatedScenario {
         for (String registry : List.of(ZONE, EXTERNAL)) {
             digestsAreNotEnough(registry, base, secret);
         }
+        agentOfAVirtualNodeChecksTheContentToo();
         secondPullIsCheckedAndConfined(base, secret);
         layerThatArrivesDuringThePullIsNotEnough();
         imageThatOutgrowsTheDiskIsStoppedAndRemoved();
@@ -178,6 +182,31 @@ class ImageServiceTest implements IsolatedScenario {
         assertRefused(EXTERNAL + "/thief/early", "wrong diff id");
     }
 
+    private void agentOfAVirtualNodeChecksTheContentToo() throws Exception {
+        ScratchContainerd.Place place = new ScratchContainerd.Place(
+                paths.containerd(),
+                ContainerdPaths.STATE,
+                new RegistryMirrors(paths.node()).directory(),
+                UnaryOperator.identity());
+        try (CriChannel containerd = CriChannel.open(ContainerdPaths.SOCKET)) {
+            ContentCheck check = ContentCheck.inScratch(
+                    containerd, () -> ScratchContainerd.start(place), () -> DiskHeadroom.of(root));
+            ImageView image =
+                    new CriRuntime(containerd).image(ZONE + "/shop/web").orElseThrow();
+            assertThat(image.digests()).anyMatch(name -> name.startsWith(ZONE + "/shop/web@"));
+            check.require(EXTERNAL + "/shop/web", loginOf("shop"), image.id());
+            assertThatThrownBy(() -> check.require(EXTERNAL + "/thief/manifest", loginOf("thief"), image.id()))
+                    .hasMessageContaining("must serve every part");
+        }
+    }
+
+    private static AuthConfig loginOf(String project) {
+        return AuthConfig.newBuilder()
+                .setUsername(project)
+                .setPassword("secret")
+                .build();
+    }
+
     /** The first layer fits, and the second would take the disk into its reserve. */
     private void imageThatOutgrowsTheDiskIsStoppedAndRemoved() throws IOException {
         File disk = paths.containerd().toFile();
@@ -229,10 +258,7 @@ class ImageServiceTest implements IsolatedScenario {
         String project = image.split("/", -1)[1];
         return runtime.pull(
                 image,
-                AuthConfig.newBuilder()
-                        .setUsername(project)
-                        .setPassword("secret")
-                        .build(),
+                loginOf(project),
                 PodSandboxConfig.newBuilder()
                         .setMetadata(PodSandboxMetadata.newBuilder().setNamespace(project))
                         .build());
