@@ -52,14 +52,19 @@ public final class Authority {
 
     private final Name services;
     private final Predicate<String> isOfZone;
+    private final String zone;
+    private final byte[] localRouter;
 
     /**
      * Creates the resolver.
      *
      * @param zone the zone's name; {@code svc.<zone>} is an alias of {@code svc.cluster.local}
      * @param isOfZone tests whether an IPv4 address belongs to the zone
+     * @param localRouter the address of the zone's public names if they end in {@code localhost}
      */
-    public Authority(String zone, Predicate<String> isOfZone) {
+    public Authority(String zone, Predicate<String> isOfZone, String localRouter) {
+        this.zone = zone;
+        this.localRouter = bytes(localRouter);
         this.services = Name.fromConstantString("svc." + zone + ".");
         this.isOfZone = isOfZone;
     }
@@ -81,7 +86,11 @@ public final class Authority {
             return Optional.of(answer(
                     names, new Question(question, path(question, services.labels() - 1), type, turn)));
         }
-        return remote(names, new Question(question, path(question, 1), type, turn));
+        Question other = new Question(question, path(question, 1), type, turn);
+        // Other servers resolve such names to the loopback address, or not at all.
+        boolean isLocalName =
+                other.path().indexOf("localhost") == 0 && other.path().lastIndexOf(zone) > 0;
+        return isLocalName ? Optional.of(addresses(other, List.of(localRouter))) : remote(names, other);
     }
 
     /** Resolves {@code NAME.PROJECT.svc.ZONE} for a Service that was imported from another zone. */

@@ -39,7 +39,7 @@ class AuthorityTest {
             new ServiceNames("team", "orders-store", List.of("10.64.240.9"), "", List.of(), List.of()),
             new ServiceNames("team", "empty", List.of(), "", List.of(HTTP), List.of()),
             new ServiceNames("team", "mail", List.of(), "smtp.example.com", List.of(), List.of())));
-    private final Authority authority = new Authority("eu-1", address -> address.startsWith("10.64."));
+    private final Authority authority = new Authority("eu-1", address -> address.startsWith("10.64."), "192.0.2.1");
 
     @ParameterizedTest
     @CsvSource(
@@ -56,6 +56,7 @@ class AuthorityTest {
                 "_http._tcp.web.team.svc.cluster.local|SRV|_http._tcp.web.team.svc.cluster.local. 5 IN SRV 0 100 8080 web.team.svc.cluster.local.",
                 "_http._tcp.db.team.svc.cluster.local|SRV|_http._tcp.db.team.svc.cluster.local. 5 IN SRV 0 100 8080 db-0.db.team.svc.cluster.local.;_http._tcp.db.team.svc.cluster.local. 5 IN SRV 0 100 9090 10-64-2-6.db.team.svc.cluster.local.",
                 "mail.team.svc.cluster.local|A|mail.team.svc.cluster.local. 5 IN CNAME smtp.example.com.",
+                "console.eu-1.statemesh.localhost|A|console.eu-1.statemesh.localhost. 5 IN A 192.0.2.1",
                 "dns-version.cluster.local|TXT|dns-version.cluster.local. 5 IN TXT 1.1.0",
                 "10-64-1-5.team.pod.cluster.local|A|10-64-1-5.team.pod.cluster.local. 5 IN A 10.64.1.5",
                 "7.240.64.10.in-addr.arpa|PTR|7.240.64.10.in-addr.arpa. 5 IN PTR web.team.svc.cluster.local.",
@@ -101,7 +102,17 @@ class AuthorityTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"example.com", "local", "eu-1", "shop.eu-1", "1.1.168.192.in-addr.arpa", "64.10.in-addr.arpa"})
+            strings = {
+                "example.com",
+                "local",
+                "eu-1",
+                "shop.eu-1",
+                "localhost",
+                "shop.eu-2.statemesh.localhost",
+                "localhost.eu-1.example.com",
+                "1.1.168.192.in-addr.arpa",
+                "64.10.in-addr.arpa"
+            })
     void saysNothingAboutNamesOfOthers(String name) {
         assertThat(ask(name, Type.A)).isEmpty();
     }

@@ -62,7 +62,7 @@ class RepliesTest {
                 .mapToObj(i -> new Endpoint("10.64.1." + i, "", List.of()))
                 .toList();
         ZoneNames names = ZoneNames.of(List.of(new ServiceNames("team", "db", List.of(), "", List.of(), endpoints)));
-        return new Authority("eu-1", address -> true)
+        return new Authority("eu-1", address -> true, "192.0.2.1")
                 .answer(names, NAME, Type.A, 0)
                 .orElseThrow();
     }

@@ -2,6 +2,7 @@
 package net.statemesh.ingress;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
@@ -65,12 +66,14 @@ final class ProtocolListeners {
                 .forEach(listeners::requireFree);
     }
 
-    PortListeners<?> serveTcpPorts(LiveRoutes routes, InetAddress address) {
+    List<PortListeners<ChannelFuture>> serveTcpPorts(LiveRoutes routes, List<InetAddress> addresses) {
         ConnectionLimits shared = limits.forAnotherListener();
-        return PortListeners.tcp(
-                routes,
-                port -> listeners.bind(
-                        new InetSocketAddress(address, port), FrontInitializer.rawTcp(loops, shared, port)));
+        return addresses.stream()
+                .map(address -> PortListeners.tcp(
+                        routes,
+                        port -> listeners.bind(
+                                new InetSocketAddress(address, port), FrontInitializer.rawTcp(loops, shared, port))))
+                .toList();
     }
 
     /** HTTP/3 is optional: a listener that cannot be opened is logged, and {@link #serveHttp} does not advertise it. */

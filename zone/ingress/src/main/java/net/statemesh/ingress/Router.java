@@ -2,6 +2,7 @@
 package net.statemesh.ingress;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.EventExecutor;
@@ -75,8 +76,8 @@ public final class Router implements AutoCloseable {
     private final LimitSharing sharing;
     private final IssuedCertificates issued;
     private final ThreadPoolExecutor passwordWork = slowThreads("password-", 1, MAX_WAITING_PASSWORDS);
-    private final UdpPorts udpPorts;
-    private final PortListeners<?> tcpPorts;
+    private final List<UdpPorts> udpPorts;
+    private final List<PortListeners<ChannelFuture>> tcpPorts;
     private final ProtocolListeners protocols;
     private int tick;
     private volatile boolean listening;
@@ -110,15 +111,18 @@ public final class Router implements AutoCloseable {
                             passwordWork));
         }
         slowWork = slowThreads("handshake-", HANDSHAKE_THREADS, MAX_WAITING_HANDSHAKES);
-        InetAddress address =
-                RouterConfig.address(config.httpsListen().getFirst()).getAddress();
-        udpPorts = new UdpPorts(regularLoops(), natives.datagramType(), address, routes);
+        List<InetAddress> addresses = config.httpsListen().stream()
+                .map(listen -> RouterConfig.address(listen).getAddress())
+                .distinct()
+                .toList();
+        udpPorts = addresses.stream()
+                .map(address -> new UdpPorts(regularLoops(), natives.datagramType(), address, routes))
+                .toList();
         listeners = new Listeners(group, natives.frontType(), environment.sharesPorts());
         protocols = new ProtocolListeners(config, environment, listeners, loops);
-        tcpPorts = protocols.serveTcpPorts(routes, address);
+        tcpPorts = protocols.serveTcpPorts(routes, addresses);
         routes.onEnded(ended -> loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.end(ended))));
-        routes.onEnded(_ -> udpPorts.follow());
-        routes.onEnded(_ -> tcpPorts.follow());
+        routes.onEnded(_ -> followPorts());
         keepParts();
     }
 
@@ -150,8 +154,8 @@ public final class Router implements AutoCloseable {
         parts.keep(passwordWork::shutdownNow);
         parts.keep(() -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
         parts.keep(this::endRequests);
-        parts.keep(udpPorts);
-        parts.keep(tcpPorts);
+        udpPorts.forEach(parts::keep);
+        tcpPorts.forEach(parts::keep);
     }
 
     /** Starts a router. Nothing stays open if this fails. */
@@ -241,10 +245,15 @@ public final class Router implements AutoCloseable {
         protocols.serveDns(server, group);
     }
 
+    private void followPorts() {
+        udpPorts.forEach(UdpPorts::follow);
+        tcpPorts.forEach(PortListeners::follow);
+    }
+
     private void followAddresses() {
         MachineAddresses.ambiguous().ifPresent(addresses -> {
             listeners.answerFrom(addresses);
-            udpPorts.answerFrom(addresses);
+            udpPorts.forEach(ports -> ports.answerFrom(addresses));
         });
     }
 
@@ -300,8 +309,7 @@ public final class Router implements AutoCloseable {
         int now = ++tick;
         meter.usage().sweep(now);
         loops.values().forEach(loop -> loop.eventLoop().execute(() -> loop.sweep(now)));
-        udpPorts.follow();
-        tcpPorts.follow();
+        followPorts();
         if (store.isStale() && slowWork.getQueue().isEmpty()) {
             slowWork.execute(store::save);
         }

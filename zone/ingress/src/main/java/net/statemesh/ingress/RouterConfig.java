@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The router's configuration. Its JSON form uses the component names.
  *
  * @param kubeconfig credentials for the API server; defaults to the pod's service account
- * @param httpsListen {@code address:port}, for example {@code 127.0.0.1:8443} or {@code [::]:8443}
+ * @param httpsListen {@code address:port}, for example {@code 127.0.0.1:8443} or {@code [::]:8443}; the ports of
+ *     RawTCP and UDP entrypoints open on the same addresses
  * @param httpListen addresses for plain HTTP that is redirected to HTTPS
  * @param plainListen addresses for plain HTTP that is served, behind a TLS-terminating proxy on a trusted network
  * @param adminListen the address for health and metrics; must be loopback if {@code kubeconfig} is set; defaults to

@@ -78,8 +78,19 @@ final class RouterFixture implements AutoCloseable {
                 folder, Limits.DEFAULTS, folder.resolve("no-kubeconfig"), false, Natives.found(), true);
     }
 
+    static RouterFixture alsoListeningAt(Path folder, String address) {
+        return new RouterFixture(
+                folder, Limits.DEFAULTS, folder.resolve("none"), false, Natives.found(), false, address + ":0");
+    }
+
     private RouterFixture(
-            Path folder, Limits limits, Path kubeconfig, boolean watches, Natives natives, boolean isPublic) {
+            Path folder,
+            Limits limits,
+            Path kubeconfig,
+            boolean watches,
+            Natives natives,
+            boolean isPublic,
+            String... moreHttps) {
         this.natives = natives;
         this.watches = watches;
         Path certificate = folder.resolve("ca.crt");
@@ -94,7 +105,7 @@ final class RouterFixture implements AutoCloseable {
                 new SecureRandom());
         config = new RouterConfig(
                 kubeconfig,
-                List.of("127.0.0.1:0"),
+                Stream.concat(Stream.of("127.0.0.1:0"), Stream.of(moreHttps)).toList(),
                 List.of("127.0.0.1:0"),
                 List.of("127.0.0.1:0"),
                 null,

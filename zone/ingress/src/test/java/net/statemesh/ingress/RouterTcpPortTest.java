@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.api.application.Entrypoint;
@@ -23,6 +25,7 @@ import net.statemesh.machine.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class RouterTcpPortTest extends RoutedTest {
@@ -85,6 +88,25 @@ class RouterTcpPortTest extends RoutedTest {
             assertThat(client.in.readAllBytes()).asString().isEqualTo("QUIT");
         }
         assertThat(fixture.router().takeDeliveredBytes().values()).containsExactly(GREETING.length() + 4L);
+    }
+
+    @Test
+    void portOpensOnEachHttpsAddressAndOnNoOther(@TempDir Path own) throws IOException {
+        try (RouterFixture two = RouterFixture.alsoListeningAt(own, "127.0.0.2")) {
+            two.edge(Map.of("tcpPorts", port + "-" + port));
+            two.serve(raw("{}"));
+            two.router().settle();
+            two.router().settle();
+
+            for (String address : List.of("127.0.0.1", "127.0.0.2")) {
+                try (Socket client = new Socket(address, port)) {
+                    assertThat(client.getInputStream().readNBytes(GREETING.length()))
+                            .asString()
+                            .isEqualTo(GREETING);
+                }
+            }
+            assertThatThrownBy(() -> new Socket("127.0.0.3", port).close()).isInstanceOf(ConnectException.class);
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import net.statemesh.api.LocalNames;
 import net.statemesh.dns.Authority;
 import net.statemesh.dns.ServiceNames;
 import net.statemesh.machine.Ipv4Range;
@@ -63,7 +64,7 @@ public final class NodeDns implements AutoCloseable {
         resolvers = new PodResolvers(nodeName, address);
         Predicate<String> isOfZone =
                 text -> Ipv4Range.parse(text).filter(range::contains).isPresent();
-        open = listen(nodeName, address, new Authority(zone, isOfZone), isOfZone);
+        open = listen(nodeName, address, new Authority(zone, isOfZone, LocalNames.ROUTER_ADDRESS), isOfZone);
     }
 
     /** Returns false if the port cannot be bound. {@link #resolver} then returns the node's configuration. */

@@ -65,7 +65,7 @@ class DnsServerTest {
         return DnsServer.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 new QueryResolver(
-                        new Authority("eu-1", address -> true),
+                        new Authority("eu-1", address -> true, "192.0.2.1"),
                         () -> names,
                         new Upstream(() -> List.of((InetSocketAddress) world.getLocalSocketAddress()))),
                 client -> mayAsk);

@@ -103,7 +103,7 @@ class KnownNamesTest {
     }
 
     private static int addresses(KnownNames names) {
-        return new Authority("eu-1", address -> true)
+        return new Authority("eu-1", address -> true, "192.0.2.1")
                 .answer(names.now(), Name.fromConstantString("db.team.svc.cluster.local."), Type.A, 0)
                 .orElseThrow()
                 .records()

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import net.statemesh.api.LocalNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cluster.service.Service;
@@ -47,6 +49,7 @@ public final class IngressProgram implements Program {
 
     static final int CONTROL_STATUS_PORT = RouterHandover.STATUS_PORT;
     private static final String DESCRIPTION = "StateMesh zone: router";
+    private static final List<String> ALL_ADDRESSES = List.of("[::]");
 
     private record Credentials(
             Path kubeconfig,
@@ -65,33 +68,31 @@ public final class IngressProgram implements Program {
     }
 
     /**
-     * Writes its configuration: for a zone on this machine, or outside a cluster.
+     * Writes the configuration of a router outside a cluster.
      *
+     * @param dnsPort 0: none
      * @param status host:port where it tells how it is; null: any free port
      */
-    public static void writeConfig(ZoneFolder folder, int httpsPort, int httpPort, @Nullable String status)
-            throws IOException {
-        writeConfig(folder, httpsPort, httpPort, 0, status);
-    }
-
-    /** The same with a port for DNS; 0: none. */
     public static void writeConfig(ZoneFolder folder, int httpsPort, int httpPort, int dnsPort, @Nullable String status)
             throws IOException {
-        writeConfig(folder, httpsPort, httpPort, dnsPort, status, null);
+        writeConfig(folder, ALL_ADDRESSES, httpsPort, httpPort, dnsPort, status, null);
     }
 
     private static void writeConfig(
             ZoneFolder folder,
+            List<String> addresses,
             int httpsPort,
             int httpPort,
             int dnsPort,
             @Nullable String status,
             @Nullable Endpoint console)
             throws IOException {
+        IntFunction<List<String>> at =
+                port -> addresses.stream().map(address -> address + ":" + port).toList();
         RouterConfig config = new RouterConfig(
                 kubeconfig(folder),
-                List.of("[::]:" + httpsPort),
-                List.of("[::]:" + httpPort),
+                at.apply(httpsPort),
+                at.apply(httpPort),
                 List.of(),
                 status,
                 folder.caCertificate(),
@@ -100,8 +101,8 @@ public final class IngressProgram implements Program {
                 folder.log("access"),
                 0,
                 Limits.DEFAULTS,
-                List.of("[::]:" + httpsPort),
-                dnsPort == 0 ? List.of() : List.of("[::]:" + dnsPort),
+                at.apply(httpsPort),
+                dnsPort == 0 ? List.of() : at.apply(dnsPort),
                 console);
         PrivateFile.write(config(folder), config.toJson());
     }
@@ -210,6 +211,10 @@ public final class IngressProgram implements Program {
                     site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(folder));
                     writeConfig(
                             folder,
+                            // Pods, nodes and the other zones of a local region connect to the bridge.
+                            LocalNames.isLocal(zone.domain())
+                                    ? List.of("127.0.0.1", site.rootAddress())
+                                    : ALL_ADDRESSES,
                             zone.httpsPort(),
                             zone.httpPort(),
                             site.edge().dnsPort(),

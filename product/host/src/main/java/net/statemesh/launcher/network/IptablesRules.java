@@ -62,11 +62,12 @@ final class IptablesRules {
         }
     }
 
-    /** Chain and rule. What pods send to the machine itself is not let in: it comes from their own addresses. */
+    /** Chain and rule. Of what pods send to the machine itself, only what was translated to the router is let in. */
     static List<List<String>> rules(int octet) {
         String bridge = NetworkPlan.bridgeOf(octet);
         return List.of(
                 rule("INPUT", "-i", bridge, "-s", NetworkPlan.underlayOf(octet)),
+                rule("INPUT", "-i", bridge, "-m", "conntrack", "--ctstate", "DNAT"),
                 rule("FORWARD", "-i", bridge, "-o", bridge),
                 // to the Internet, and what comes back from there
                 rule("FORWARD", "-i", bridge, "!", "-o", bridge),

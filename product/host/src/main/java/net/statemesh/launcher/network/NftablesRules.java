@@ -94,7 +94,9 @@ final class NftablesRules {
     private static List<String> rules(int octet, String hook) {
         String bridge = NetworkPlan.bridgeOf(octet);
         List<String> matches = hook.equals("input")
-                ? List.of("iifname " + bridge + " ip saddr " + NetworkPlan.underlayOf(octet))
+                ? List.of(
+                        "iifname " + bridge + " ip saddr " + NetworkPlan.underlayOf(octet),
+                        "iifname " + bridge + " ct status dnat")
                 : List.of("iifname " + bridge, "oifname " + bridge + " ct state established,related");
         return matches.stream()
                 .map(match -> match + " accept " + comment(octet))

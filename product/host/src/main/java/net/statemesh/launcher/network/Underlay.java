@@ -92,12 +92,13 @@ public final class Underlay {
     }
 
     /** Brings the root namespace and every node to what {@code plan} says; what is there already stays. */
-    public static void ensure(ZoneFolder folder, NetworkPlan plan) throws IOException {
-        ensure(folder, plan, plan.nodes());
+    public static void ensure(ZoneFolder folder, NetworkPlan plan, OpenPorts ports) throws IOException {
+        ensure(folder, plan, plan.nodes(), ports);
     }
 
     /** The same for these machines of the plan. */
-    public static void ensure(ZoneFolder folder, NetworkPlan plan, List<NodeRecord> machines) throws IOException {
+    public static void ensure(ZoneFolder folder, NetworkPlan plan, List<NodeRecord> machines, OpenPorts ports)
+            throws IOException {
         if (!Files.exists(LINKS.resolve(plan.bridge())) && !addBridge(folder, plan.octet())) {
             throw new StateMeshException(
                     LauncherErrors.NO_FREE_NETWORK,
@@ -106,7 +107,7 @@ public final class Underlay {
         }
         plug(plan, machines);
         Firewall.open(plan);
-        Internet.open(plan.octet());
+        Internet.open(plan, ports);
     }
 
     /** Replaces a machine's network namespace with an empty one, as a reboot does. Its interface keeps its MAC address and stays down. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import net.statemesh.api.LocalNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.process.Command;
@@ -76,7 +78,80 @@ class FirewallAcceptanceTest {
         assertThat(behind(unknown)).contains("SM-UP-015", "firewall", "ufw allow in on sm64");
     }
 
+    @Test
+    void podsReachTheirRouterAndNothingElseOfTheHost() {
+        for (String rules : List.of("true", IPTABLES, NFTABLES)) {
+            assertThat(behind(ELSEWHERE + "; " + rules, Pods.class)).as(rules).endsWith("""
+                            pod to router: 10.64.1.2
+                            pod to API server: 10.64.1.2
+                            pod to host at 192.0.2.2: none
+                            pod to host at 10.64.0.1: none
+                            pod to host at 198.51.100.254: none
+                            neighbour to bridge: none
+                            neighbour to node: none
+                            node to router on a control machine: 198.51.100.254
+                            node to host at 10.64.0.1: 10.64.0.11
+                            node to host at 192.0.2.2: none
+                            """);
+        }
+    }
+
+    /** Prints the source address that each server sees. */
+    static final class Pods {
+        private static final String NODE = "sm-64-node-1";
+        private static final String OTHER = "sm-64-node-2";
+        private static final String CONNECTION = """
+                import ctypes, os, socket, sys
+                def open_in(name):
+                    if name:
+                        assert ctypes.CDLL(None).setns(os.open("/run/netns/" + name, os.O_RDONLY), 0) == 0
+                    return socket.socket()
+                server_space, client_space, source, target, port = sys.argv[1:]
+                server = open_in(server_space)
+                server.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+                server.bind(("", int(port)))
+                server.listen()
+                client = open_in(client_space)
+                client.bind((source, 0))
+                client.settimeout(0.5)
+                print("none" if client.connect_ex((target, int(port))) else server.accept()[1][0])
+                """;
+
+        public static void main(String[] arguments) throws IOException {
+            ZoneFolder folder = new ZoneFolder(Path.of(arguments[0]));
+            NetworkPlan plan = new NetworkPlan(64, 2);
+            Underlay.ensure(folder, plan, InternetTest.ports("statemesh.localhost", plan.rootAddress()));
+            Firewall.openApiToPods(64, 6440);
+            Command.run(List.of("ip", "-n", NODE, "address", "add", "10.64.1.2", "dev", "lo"));
+            Command.run(List.of("ip", "-n", "elsewhere", "route", "add", "10.64.0.0/16", "via", "192.0.2.2"));
+            connect("pod to router", "", NODE, "10.64.1.2", LocalNames.ROUTER_ADDRESS, "22050");
+            connect("pod to API server", "", NODE, "10.64.1.2", "10.64.0.1", "6440");
+            for (String host : List.of("192.0.2.2", "10.64.0.1", LocalNames.ROUTER_ADDRESS)) {
+                connect("pod to host at " + host, "", NODE, "10.64.1.2", host, "7777");
+            }
+            connect("neighbour to bridge", "", "elsewhere", "", "10.64.0.1", "8443");
+            connect("neighbour to node", NODE, "elsewhere", "", "10.64.0.11", "8443");
+
+            Underlay.ensure(folder, plan, InternetTest.ports("statemesh.localhost", "10.64.0.12"));
+            connect("node to router on a control machine", OTHER, NODE, "", LocalNames.ROUTER_ADDRESS, "8443");
+            for (String host : List.of("10.64.0.1", "192.0.2.2")) {
+                connect("node to host at " + host, "", NODE, "", host, "7777");
+            }
+            Underlay.remove(plan.octet());
+        }
+
+        private static void connect(String name, String... arguments) {
+            List<String> command = Stream.concat(Stream.of("python3", "-c", CONNECTION), Stream.of(arguments))
+                    .toList();
+            System.out.println(name + ": " + Command.run(command).strip());
+        }
+    }
+
     private String behind(String rules) {
+        return behind(rules, FirewallAcceptanceTest.class);
+    }
+
+    private String behind(String rules, Class<?> program) {
         return Command.attempt(List.of(
                         "unshare",
                         "--net",
@@ -89,7 +164,7 @@ class FirewallAcceptanceTest {
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        FirewallAcceptanceTest.class.getName(),
+                        program.getName(),
                         folder.toString()))
                 .output();
     }
@@ -98,7 +173,10 @@ class FirewallAcceptanceTest {
     public static void main(String[] arguments) throws IOException {
         NetworkPlan plan = new NetworkPlan(64, 2);
         try {
-            Underlay.ensure(new ZoneFolder(Path.of(arguments[0])), plan);
+            Underlay.ensure(
+                    new ZoneFolder(Path.of(arguments[0])),
+                    plan,
+                    InternetTest.ports("statemesh.localhost", plan.rootAddress()));
         } catch (StateMeshException e) {
             System.out.println(e.code() + " " + e.sentence() + " " + e.next());
             return;

@@ -38,6 +38,7 @@ import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.folder.ZoneRecord;
 import net.statemesh.launcher.mesh.MeshService;
 import net.statemesh.launcher.network.NetworkPlan;
+import net.statemesh.launcher.network.OpenPorts;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.power.VirtualNode;
@@ -130,7 +131,7 @@ final class KubernetesStart {
             network.get().sponsor(created, rpcUrl());
         }
         List<Integer> ports = new ArrayList<>(List.of(zone.httpsPort(), zone.httpPort()));
-        ports.addAll(EdgeSettings.from(Map.of("tcpPorts", tcpPorts())).everyTcpPort());
+        ports.addAll(edge().everyTcpPort());
         for (int port : ports) {
             forward(port, "TCP4:" + control.node().address() + ":" + port + ",nodelay");
         }
@@ -150,7 +151,11 @@ final class KubernetesStart {
 
     private void prepareHost() throws IOException {
         NetworkPlan plan = new NetworkPlan(zone.network(), zone.nodes().size());
-        Underlay.ensure(folder, plan, plan.machines());
+        Underlay.ensure(
+                folder,
+                plan,
+                plan.machines(),
+                OpenPorts.of(zone, edge(), control.node().address()));
         VirtualNode.restoreAll(folder, zone);
         ZoneCgroups cgroups = new ZoneCgroups(zone.network());
         long machineBytes = NodeShare.memoryBytes(1);
@@ -233,6 +238,10 @@ final class KubernetesStart {
                     "EXEC:'nsenter --net=/run/netns/" + control.node().namespace() + " socat - TCP4:127.0.0.1:"
                             + ControlMachine.CHAIN_PORT + "'");
         }
+    }
+
+    private EdgeSettings edge() {
+        return EdgeSettings.from(Map.of("tcpPorts", tcpPorts()));
     }
 
     private String tcpPorts() {

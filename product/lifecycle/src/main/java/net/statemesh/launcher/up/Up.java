@@ -36,6 +36,7 @@ import net.statemesh.launcher.host.Host;
 import net.statemesh.launcher.network.Firewall;
 import net.statemesh.launcher.network.NetworkPlan;
 import net.statemesh.launcher.network.NodeMounts;
+import net.statemesh.launcher.network.OpenPorts;
 import net.statemesh.launcher.network.Underlay;
 import net.statemesh.launcher.person.Person;
 import net.statemesh.launcher.power.VirtualNode;
@@ -346,7 +347,8 @@ public final class Up {
                 folder.chainJson(),
                 ChainPlan.of(ChainRecord.in(folder), options.validators(), zone.network(), own)
                         .withElections(elections));
-        Underlay.ensure(folder, new NetworkPlan(zone.network(), zone.nodes().size()));
+        NetworkPlan plan = new NetworkPlan(zone.network(), zone.nodes().size());
+        Underlay.ensure(folder, plan, OpenPorts.of(zone, new Site(folder, zone).edge(), plan.rootAddress()));
         Firewall.openApiToPods(zone.network(), zone.apiPort());
         NodeMounts.ensure(folder, zone.nodeNames());
         VirtualNode.restoreAll(folder, zone);
