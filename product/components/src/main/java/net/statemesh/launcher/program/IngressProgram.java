@@ -3,6 +3,8 @@ package net.statemesh.launcher.program;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -211,10 +213,7 @@ public final class IngressProgram implements Program {
                     site.storeKubeconfig(NAME, zone.apiUrl(), kubeconfig(folder));
                     writeConfig(
                             folder,
-                            // Pods, nodes and the other zones of a local region connect to the bridge.
-                            LocalNames.isLocal(zone.domain())
-                                    ? List.of("127.0.0.1", site.rootAddress())
-                                    : ALL_ADDRESSES,
+                            LocalNames.isLocal(zone.domain()) ? localAddresses(site) : ALL_ADDRESSES,
                             zone.httpsPort(),
                             zone.httpPort(),
                             site.edge().dnsPort(),
@@ -226,6 +225,13 @@ public final class IngressProgram implements Program {
                 .metricsAt("http://" + status + Metrics.PATH)
                 .readyUnless(() -> ReadyPage.unlessListening("127.0.0.1:" + zone.httpsPort())
                         .or(() -> ReadyPage.unlessListening("127.0.0.1:" + zone.httpPort())));
+    }
+
+    /** Pods, nodes and the other zones of a local region connect to the bridge. A machine can lack IPv6. */
+    private static List<String> localAddresses(Site site) throws IOException {
+        return NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) == null
+                ? List.of("127.0.0.1", site.rootAddress())
+                : List.of("127.0.0.1", "[::1]", site.rootAddress());
     }
 
     private static ProcessDefinition onMachine(ControlMachine machine) {

@@ -209,6 +209,7 @@ class GoldenOutputTest {
                 .replace("src/main/product", "/product")
                 .replace(root.toRealPath().toString(), "ROOT")
                 .replace(Product.running().root() + "/", "/product/")
+                .replaceAll("\"\\[::1]:\\d+\", ", "") // only on machines with IPv6
                 .replaceAll("-----BEGIN[^\"]*", "CERTIFICATE")
                 .replaceAll("\\p{XDigit}{64}", "DIGEST");
         if (Boolean.getBoolean("regenerate")) {
