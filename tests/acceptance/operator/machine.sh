@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
-# Sourced: a fresh Debian 12 or Ubuntu 22.04 with systemd in namespaces of this machine, at its full speed. Needs $here, $cache, $work and $system.
+# Sourced: a fresh Debian 12 or Ubuntu 22.04 with systemd in namespaces of this machine, at its full speed. Needs first_process, $here, $cache, $work and $system.
 
 disk=$work/disk
 base=$cache/$system
@@ -46,35 +46,9 @@ join_groups() {
   done
 }
 
-# usage: start_machine HOSTNAME COMMAND...   the command runs it in its network
-start_machine() {
-  cp -a --reflink=auto "$base" "$disk"
-  echo "$1" >"$disk/etc/hostname"
-  printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$disk/etc/hosts"
-  machine_groups "operator-$$" >"$work/groups"
-  (
-    join_groups <"$work/groups"
-    exec setsid "${@:2}" unshare --mount --uts --ipc --cgroup --pid --kill-child "$here/boot" "$disk"
-  ) </dev/null >"$work/boot.log" 2>&1 &
-  echo $! >"$work/machine"
-  await 'the machine to start' 60 has_started
-}
-
-first_process() { pgrep --parent "$(<"$work/machine")" --exact systemd; }
-
 has_started() { first_process && inside systemctl is-active multi-user.target; }
 
 # usage: inside COMMAND...   as root of the machine
 inside() {
   nsenter --target "$(first_process)" --all --root --wd env -i HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin DEBIAN_FRONTEND=noninteractive "$@"
-}
-
-# All its processes and mounts end with the first one.
-stop_machine() {
-  local group first
-  [ -e "$work/machine" ] || return 0
-  ! first=$(first_process) || kill -KILL "$first"
-  while read -r group; do
-    [ ! -d "$group" ] || await "$group to be empty" 30 find "$group" -depth -type d -delete
-  done <"$work/groups"
 }

@@ -103,6 +103,7 @@ final class KubernetesZone implements Zone {
                 ports.getFirst().toString(),
                 "--http-port",
                 ports.getLast().toString(),
+                "--allow-unisolated",
                 "--registry",
                 api().getHost() + ":5000");
         return admin().statemesh(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));

@@ -15,6 +15,7 @@ import net.statemesh.contract.engine.ApiClient;
 import net.statemesh.contract.engine.Engine;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.install.ControlNodes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,7 +132,7 @@ abstract class InstallContract {
             customer.resource(strangersPod()).create();
             String policies = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
             Contract.await()
-                    .until(() -> admin.get(policies).body().path("items").size() == 1);
+                    .until(() -> admin.get(policies).body().path("items").size() == 2);
             Contract.await()
                     .until(() -> admin.get("/api/v1/namespaces/default/pods")
                                     .body()
@@ -272,6 +273,61 @@ abstract class InstallContract {
         Dump installed = Dump.of(admin);
         assertThat(zone.run("uninstall", "--dry-run").out().lines()).contains("  - clusterrole statemesh-master");
         assertThat(Dump.of(admin)).isEqualTo(installed);
+    }
+
+    @Test
+    void presentNodesAreMarkedAsTrustedUnlessMachinesWereInvited() {
+        String name = Contract.uniqueName("own");
+        String node = "/api/v1/nodes/" + name;
+        String bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
+        String[] options = {"--name=z", "--domain=example.net", "--image=registry.invalid/zone:1", "--timeout=0"};
+        admin.create("/api/v1/nodes", "{metadata: {name: %s}}", name).succeeded();
+        for (String binding : new String[] {"statemesh-invited-renew", "statemesh-invited-ask"}) {
+            admin.create(
+                            bindings,
+                            "{metadata: {name: %s}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: none}}",
+                            binding)
+                    .succeeded();
+        }
+
+        assertThat(zone.run("install", options).err()).contains("has invited machines", ControlNodes.LABEL);
+        assertThat(install(zone).exitCode()).isZero();
+        assertThat(admin.get(bindings + "/statemesh-invited-ask").code()).isEqualTo(404);
+
+        admin.delete(bindings + "/statemesh-invited-renew").succeeded();
+        assertThat(zone.run("install", options).exitCode()).isZero();
+        assertThat(admin.get(node).body().at("/metadata/labels").has(ControlNodes.LABEL))
+                .isTrue();
+        assertThat(zone.run("uninstall", "--yes").exitCode()).isZero();
+        assertThat(admin.get(node).body().at("/metadata/labels").has(ControlNodes.LABEL))
+                .isFalse();
+        admin.delete(node);
+    }
+
+    @Test
+    @Tag("slow")
+    void secondProjectWaitsForIsolationOrForTheAdministratorsConsent() {
+        String project = "/apis/statemesh.net/v1alpha1/projects/second";
+        assertThat(install(zone).exitCode()).isZero();
+        try (KubernetesClient client = engine.fabric8("statemesh:master", "statemesh:masters");
+                Master master = Master.start(client, MasterConfig.oneOfSeveral("statemesh:master"))) {
+            master.ready().join();
+            admin.create(
+                            "/apis/statemesh.net/v1alpha1/projects",
+                            "{apiVersion: statemesh.net/v1alpha1, kind: Project, metadata: {name: second}, spec: {}}")
+                    .succeeded();
+
+            Contract.await()
+                    .untilAsserted(() ->
+                            assertThat(admin.get(project).body().toString()).contains("IsolationUnavailable"));
+            assertThat(admin.get("/api/v1/namespaces/second").code()).isEqualTo(404);
+
+            assertThat(install(zone, "--allow-unisolated").exitCode()).isZero();
+            Contract.await()
+                    .until(() -> admin.get(project).text("/status/phase").equals("Ready"));
+            assertThat(zone.run("uninstall", "--yes", "--with-projects").exitCode())
+                    .isZero();
+        }
     }
 
     @Test

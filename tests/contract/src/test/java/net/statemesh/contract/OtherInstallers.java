@@ -19,6 +19,9 @@ import net.statemesh.machine.SystemProgram;
  * @param settings options of {@code zone install} and their values, which are the chart's too
  */
 record OtherInstallers(Path kubeconfig, Path folder, Map<String, String> settings) {
+    /** The chart needs admission policies, which the oldest supported Kubernetes lacks. */
+    static final boolean HAS_POLICIES = !"1.20".equals(System.getenv("STATEMESH_KUBERNETES"));
+
     private static final String RELEASE = "prod";
 
     void helmInstall() {
@@ -46,6 +49,9 @@ record OtherInstallers(Path kubeconfig, Path folder, Map<String, String> setting
 
     private String manifests() {
         List<String> words = new ArrayList<>(List.of("zone", "install", "--dry-run", "-o", "yaml"));
+        if (!HAS_POLICIES) {
+            words.add("--no-admission-policies");
+        }
         settings.forEach((name, value) -> words.addAll(List.of("--" + name, value)));
         String yaml = succeeded(new StateMeshCommand(folder, Map.of()).run(words.toArray(String[]::new)));
         try {

@@ -2,6 +2,7 @@
 package net.statemesh.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -72,7 +73,7 @@ class RealInstallTest extends InstallContract {
         Map<String, String> settings = Map.of("name", "z", "domain", "example.net", "image", "registry.invalid/zone:1");
         OtherInstallers others = new OtherInstallers(zone.kubeconfig(), folder, settings);
         Dump before = Dump.of(admin).withoutTraces();
-        install("--image", "registry.invalid/zone:1", "--timeout", "0", "--no-admission-policies");
+        install("--image", "registry.invalid/zone:1", "--timeout", "0");
         Map<String, JsonNode> wanted = written(before);
         wanted.remove("/api/v1/configmaps statemesh-system/installed");
         assertThat(zone.run("uninstall", "--yes").exitCode()).isZero();
@@ -83,6 +84,10 @@ class RealInstallTest extends InstallContract {
         Contract.await()
                 .untilAsserted(() -> assertThat(Dump.of(admin).withoutTraces()).isEqualTo(before));
 
+        if (!OtherInstallers.HAS_POLICIES) {
+            assertThatThrownBy(others::helmInstall).hasMessageContaining("kubeVersion");
+            return;
+        }
         others.helmInstall();
         assertThat(written(before)).isEqualTo(wanted);
         others.helmUninstall();

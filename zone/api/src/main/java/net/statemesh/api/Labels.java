@@ -51,7 +51,7 @@ public final class Labels {
     /** On nodes: the only project that may use this node, as with the profile {@code MYNODE}. */
     public static final String NODE_PROJECT = PREFIX + "only-project";
 
-    /** On nodes: {@code true} for a machine that joined an existing cluster by invitation. */
+    /** On nodes: {@code true} for a machine that an earlier release invited to an existing cluster. */
     public static final String INVITED = PREFIX + "invited";
     /** On namespaces: the Pod Security level that the API server enforces. */
     public static final String POD_SECURITY = "pod-security.kubernetes.io/enforce";

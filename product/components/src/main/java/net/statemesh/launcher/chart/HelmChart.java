@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,8 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.Commands;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.zone.install.ControlNodes;
+import net.statemesh.zone.install.IsolationTestPolicy;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.StorageSettings;
 import net.statemesh.zone.install.VolumeManifests;
@@ -54,7 +57,9 @@ public final class HelmChart {
                             .replace(SETTINGS.domain(), "{{ .Values.domain }}")
                     + "\"",
             "  chain: \"" + SETTINGS.chain() + "\"",
-            "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}" + EdgeTemplates.SETTINGS,
+            "{{- with .Values.chain }}\n  chain: {{ . | quote }}\n{{- end }}"
+                    + "\n{{- if .Values.allowUnisolated }}\n  " + ZoneSettings.ALLOW_UNISOLATED
+                    + ": \"true\"\n{{- end }}" + EdgeTemplates.SETTINGS,
             "\"" + IMAGE + "\"",
             "{{ required \"image is required: the image of masters and routers\" .Values.image | quote }}",
             "\"" + HTTPS_PORT + "\"",
@@ -80,6 +85,8 @@ public final class HelmChart {
             chain: ""
             # Image of masters and routers; `statemesh zone image` writes it.
             image: ""
+            # Admit projects besides `default` although the cluster was not seen to enforce network policies.
+            allowUnisolated: false
             # Provide replicated volumes on the nodes' disks. This runs a privileged pod on each node.
             storage: false
             # With storage: the kubelets' --root-dir.
@@ -87,6 +94,19 @@ public final class HelmChart {
             # With storage: allow backup buckets on private addresses and without TLS.
             nearBuckets: false
             """;
+
+    /** Without a marked node, an upgrade would remove every router. */
+    private static final String NOTES = """
+            {{- $marked := false }}
+            {{- range (lookup "v1" "Node" "" "").items }}
+            {{- $marked = or $marked (hasKey (.metadata.labels | default dict) "%1$s") }}
+            {{- end }}
+            {{- $advice := "Masters and routers run only on trusted nodes. Mark each with: kubectl label node NAME %1$s=true" }}
+            {{- if not $marked }}
+            {{- if .Release.IsUpgrade }}{{ fail $advice }}{{ end }}
+            {{ $advice }}
+            {{- end }}
+            """.formatted(ControlNodes.LABEL);
 
     private HelmChart() {}
 
@@ -105,21 +125,32 @@ public final class HelmChart {
                 type: application
                 version: %s
                 appVersion: "%s"
-                kubeVersion: ">=1.20.0-0"
+                kubeVersion: ">=1.30.0-0"
                 """.formatted(Commands.VERSION, Commands.VERSION));
         Files.writeString(folder.resolve("values.yaml"), VALUES + EdgeTemplates.VALUES);
-        for (HasMetadata object : ZoneManifests.portable(SETTINGS, Programs.pods(SETTINGS, IMAGE))) {
-            boolean definition = object.getKind().equals("CustomResourceDefinition");
+        Files.writeString(templates.resolve("NOTES.txt"), NOTES);
+        List<HasMetadata> pods = new ArrayList<>(Programs.pods(SETTINGS, IMAGE));
+        pods.add(IsolationTestPolicy.build());
+        for (HasMetadata object : ZoneManifests.portableWithPolicies(SETTINGS, pods)) {
             String yaml = Serialization.asYaml(object);
-            Files.writeString(
-                    (definition ? definitions : templates).resolve(fileName(object)),
-                    definition ? yaml : template(object, yaml));
+            if (object.getKind().equals("CustomResourceDefinition")) {
+                Files.writeString(definitions.resolve(fileName(object)), yaml);
+            } else if (object.getKind().startsWith("ValidatingAdmissionPolicy")) {
+                Files.writeString(templates.resolve(fileName(object)), literal(yaml));
+            } else {
+                Files.writeString(templates.resolve(fileName(object)), template(object, yaml));
+            }
         }
         for (HasMetadata object : VolumeManifests.onCluster(SETTINGS, IMAGE, STORAGE, List.of())) {
             Files.writeString(
                     templates.resolve(fileName(object)),
                     "{{- if .Values.storage }}\n" + storageTemplate(object) + "{{- end }}\n");
         }
+    }
+
+    /** CEL can have braces that Helm would take for its own. */
+    private static String literal(String yaml) {
+        return yaml.replace("{{", "{{ \"{{\" }}");
     }
 
     /** The namespace holds the keys of all volumes: it stays when somebody forgets the value in an upgrade. */

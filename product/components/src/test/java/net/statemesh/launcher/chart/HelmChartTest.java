@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.launcher.program.Programs;
+import net.statemesh.zone.install.IsolationTestPolicy;
 import net.statemesh.zone.install.StorageSettings;
 import net.statemesh.zone.install.VolumeManifests;
 import net.statemesh.zone.install.ZoneManifests;
@@ -90,14 +91,13 @@ class HelmChartTest {
                 "registry.example.net:5000",
                 "",
                 "",
-                isPublic ? EDGE : EdgeSettings.NONE);
+                isPublic ? EDGE : EdgeSettings.NONE,
+                isPublic);
         List<HasMetadata> pods = new ArrayList<>(Programs.pods(settings, IMAGE));
-        if (storage) {
-            pods.addAll(
-                    VolumeManifests.onCluster(settings, IMAGE, new StorageSettings("/srv/kubelet", true), List.of()));
-        }
+        pods.add(IsolationTestPolicy.build());
         String rendered = template()
                 .withValuesFile(Files.writeString(folder.resolve("own.yaml"), isPublic ? PUBLIC : "{}"))
+                .set("allowUnisolated", isPublic)
                 .set("storage", storage)
                 .set("kubeletFolder", "/srv/kubelet")
                 .set("nearBuckets", true)
@@ -111,8 +111,14 @@ class HelmChartTest {
         Map<String, JsonNode> made = new TreeMap<>();
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(rendered).readAll().forEach(object -> put(made, object));
         Map<String, JsonNode> applied = new TreeMap<>();
-        for (HasMetadata object : ZoneManifests.portable(settings, pods)) {
+        for (HasMetadata object : ZoneManifests.portableWithPolicies(settings, pods)) {
             put(applied, YAML.readTree(Serialization.asYaml(object)));
+        }
+        if (storage) {
+            for (HasMetadata object :
+                    VolumeManifests.onCluster(settings, IMAGE, new StorageSettings("/srv/kubelet", true), List.of())) {
+                put(applied, YAML.readTree(Serialization.asYaml(object)));
+            }
         }
         try (Stream<Path> definitions = Files.list(folder.resolve("crds"))) {
             for (Path definition : definitions.toList()) {
@@ -171,7 +177,7 @@ class HelmChartTest {
         return new Helm(folder)
                 .template()
                 .withName("zone")
-                .withKubeVersion("1.20.2")
+                .withKubeVersion("1.30.0")
                 .skipCrds();
     }
 

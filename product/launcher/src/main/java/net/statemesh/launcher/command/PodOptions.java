@@ -17,6 +17,7 @@ import net.statemesh.launcher.image.ImagePush;
 import net.statemesh.launcher.image.ProductImage;
 import net.statemesh.launcher.program.Programs;
 import net.statemesh.zone.install.ControlNodes;
+import net.statemesh.zone.install.FormerInvitations;
 import net.statemesh.zone.install.StorageSettings;
 import net.statemesh.zone.install.VolumeManifests;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class PodOptions {
             names = "--control-nodes",
             paramLabel = "SELECTOR",
             description =
-                    "Label selector for the trusted nodes that may run masters, routers and the volume controller (default: all nodes that did not join by invitation).")
+                    "Label selector for the trusted nodes that may run masters, routers and the volume controller (default: all present nodes).")
     private String controlNodes = "";
 
     private static final class Choice {
@@ -76,20 +77,34 @@ final class PodOptions {
         return controlNodes.isEmpty() ? all : ControlNodes.restrict(all, controlNodes);
     }
 
-    /** A mistyped selector would remove every router of a running zone. */
-    void requireControlNodes(KubernetesClient client) {
-        if (!controlNodes.isEmpty()
-                && client.nodes()
-                        .withLabelSelector(ControlNodes.selector(controlNodes))
-                        .list()
-                        .getItems()
-                        .isEmpty()) {
+    /**
+     * Returns the nodes that the installation has to mark as trusted. It fails if no node could run the components,
+     * which would remove every router of a running zone.
+     */
+    List<String> nodesToMark(KubernetesClient client) {
+        if (isOutside()) {
+            return List.of();
+        }
+        // An invited node can change the labels by which it would be chosen.
+        boolean hasInvited = new FormerInvitations(client).wereIssued();
+        List<String> unmarked = hasInvited ? List.of() : ControlNodes.find(client, controlNodes, false);
+        if (!unmarked.isEmpty()
+                || !ControlNodes.find(client, controlNodes, true).isEmpty()) {
+            return unmarked;
+        }
+        if (hasInvited) {
+            throw new StateMeshException(
+                    LauncherErrors.BAD_OPTION,
+                    "this zone has invited machines, and no node for masters and routers is marked as trusted; nothing was changed.",
+                    "for each of your own nodes: kubectl label node NAME " + ControlNodes.LABEL + "=true");
+        }
+        if (!controlNodes.isEmpty()) {
             throw new StateMeshException(
                     LauncherErrors.BAD_OPTION,
                     "--control-nodes is '" + controlNodes + "', which matches no node; nothing was changed.",
-                    List.of("nodes that joined by invitation never match"),
-                    List.of("kubectl get nodes --show-labels"));
+                    "kubectl get nodes --show-labels");
         }
+        return List.of();
     }
 
     private String image(ZoneSettings settings) {

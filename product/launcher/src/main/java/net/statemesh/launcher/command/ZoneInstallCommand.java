@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import net.statemesh.api.EdgeSettings;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
@@ -21,6 +22,9 @@ import net.statemesh.launcher.pods.ZoneProcesses;
 import net.statemesh.zone.admission.AdmissionPolicies;
 import net.statemesh.zone.install.ApiNeeds;
 import net.statemesh.zone.install.Change.Action;
+import net.statemesh.zone.install.ControlNodes;
+import net.statemesh.zone.install.FormerInvitations;
+import net.statemesh.zone.install.IsolationTestPolicy;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.ZoneInstaller;
 import net.statemesh.zone.install.ZoneManifests;
@@ -33,7 +37,8 @@ import picocli.CommandLine.Option;
 @Command(
         description = {
             "Applies CRDs, RBAC roles, settings, masters and routers with the field manager statemesh-install. Run it again to"
-                    + " upgrade them. Nodes and all other objects of the cluster are not changed."
+                    + " upgrade them. It labels the present nodes as trusted. Use it only on a cluster whose machines you trust; to invite"
+                    + " machines of other people, use 'statemesh zone create'."
         },
         mixinStandardHelpOptions = true)
 public final class ZoneInstallCommand implements Callable<Integer> {
@@ -109,8 +114,14 @@ public final class ZoneInstallCommand implements Callable<Integer> {
             names = "--admission-policies",
             negatable = true,
             description =
-                    "Install the admission policies, which need Kubernetes 1.30 (default: if the cluster supports them; printed manifests have none).")
+                    "Install the admission policies, which need Kubernetes 1.30 (default: if the cluster supports them, and always in printed manifests).")
     private @Nullable Boolean admissionPolicies;
+
+    @Option(
+            names = "--allow-unisolated",
+            description =
+                    "Admit projects besides 'default' although the cluster was not seen to enforce network policies. They can then reach each other.")
+    private boolean allowUnisolated;
 
     @Option(
             names = "--dry-run",
@@ -134,7 +145,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
         ZoneSettings settings = settings();
         List<HasMetadata> processes = pods.objects(settings, storage.settings(), List.of());
         if (dryRun && output.format().isDocument()) {
-            session.console().result(manifests(settings, processes));
+            session.console().result(manifests(settings, withIsolationTest(processes)));
             return 0;
         }
         if (kubeconfig == null) {
@@ -147,7 +158,6 @@ public final class ZoneInstallCommand implements Callable<Integer> {
         Path administrator = kubeconfig;
         new Cluster(administrator).administer(client -> {
             requireApis(client, settings, processes);
-            pods.requireControlNodes(client);
             install(
                     client,
                     settings,
@@ -155,6 +165,11 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     administrator);
         });
         return 0;
+    }
+
+    private static List<HasMetadata> withIsolationTest(List<HasMetadata> processes) {
+        return Stream.concat(Stream.of(IsolationTestPolicy.build()), processes.stream())
+                .toList();
     }
 
     private static void requireApis(KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes) {
@@ -170,7 +185,8 @@ public final class ZoneInstallCommand implements Callable<Integer> {
 
     private void install(
             KubernetesClient client, ZoneSettings settings, List<HasMetadata> processes, Path administrator) {
-        ZoneInstaller installer = installer(client, processes);
+        List<String> unmarked = pods.nodesToMark(client);
+        ZoneInstaller installer = installer(client, withIsolationTest(processes));
         ZoneChanges changes = new ZoneChanges(
                 settings.name(),
                 client.getMasterUrl().toString(),
@@ -178,6 +194,11 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                 !dryRun,
                 installer.plan(settings));
         requireOurs(changes);
+        unmarked.forEach(node -> session.console().progress("  label node " + node + " " + ControlNodes.LABEL));
+        if (!dryRun) {
+            unmarked.forEach(node -> ControlNodes.mark(client, node));
+            new FormerInvitations(client).revoke();
+        }
         if (!dryRun && changes.any()) {
             if (!processes.isEmpty()) {
                 pods.push(settings, administrator, session.console()::progress);
@@ -256,7 +277,8 @@ public final class ZoneInstallCommand implements Callable<Integer> {
                     registry,
                     nodes,
                     String.join(",", chain),
-                    EdgeSettings.from(edge.given()));
+                    EdgeSettings.from(edge.given()),
+                    allowUnisolated);
         } catch (IllegalArgumentException e) {
             throw new StateMeshException(
                     LauncherErrors.BAD_SETTING,
@@ -268,7 +290,7 @@ public final class ZoneInstallCommand implements Callable<Integer> {
     }
 
     private String manifests(ZoneSettings settings, List<HasMetadata> processes) {
-        List<HasMetadata> all = Boolean.TRUE.equals(admissionPolicies)
+        List<HasMetadata> all = !Boolean.FALSE.equals(admissionPolicies)
                 ? ZoneManifests.portableWithPolicies(settings, processes)
                 : ZoneManifests.portable(settings, processes);
         if (output.format() == Format.JSON) {

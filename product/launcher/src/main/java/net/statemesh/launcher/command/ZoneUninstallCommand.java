@@ -11,6 +11,7 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.zone.install.Change;
+import net.statemesh.zone.install.ControlNodes;
 import net.statemesh.zone.install.ZoneUninstaller;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +91,9 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
             changes.forEach(change -> session.console().result("  - " + change.object()));
             session.console().progress("nothing was changed: --dry-run");
         } else if (confirmation.given(session, question(server, used.size()))) {
-            remove(uninstaller, server);
+            remove(uninstaller);
+            ControlNodes.unmarkAll(client);
+            session.console().done("removed  the zone from " + server);
         }
     }
 
@@ -99,7 +102,7 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
                 + (used == 0 ? "?" : ", with " + used + " projects, applications and volumes of customers?");
     }
 
-    private void remove(ZoneUninstaller uninstaller, String server) {
+    private void remove(ZoneUninstaller uninstaller) {
         List<String> left = uninstaller.uninstall(object -> session.console().result("  - " + object));
         if (!left.isEmpty()) {
             throw new StateMeshException(
@@ -111,6 +114,5 @@ public final class ZoneUninstallCommand implements Callable<Integer> {
                             "delete your own pods that still use the claim of a volume",
                             "then run the same command again"));
         }
-        session.console().done("removed  the zone from " + server);
     }
 }

@@ -10,27 +10,65 @@ import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Labels;
 
 /**
  * Keeps the pods that hold the zone's credentials, such as masters, routers and the volume controller, on trusted
- * nodes. Machines that joined by invitation are always excluded.
+ * nodes, which have the label {@link #LABEL}. Machines that an earlier release invited are always excluded.
  */
 public final class ControlNodes {
+    /** With the admission plugin NodeRestriction, a kubelet cannot set a label of this domain on its Node. */
+    public static final String LABEL = "statemesh.node-restriction.kubernetes.io/trusted";
+
     private static final String NOT_INVITED = "!" + Labels.INVITED;
+    private static final String TRUSTED = LABEL + "," + NOT_INVITED;
 
     private ControlNodes() {}
 
-    /** Returns the selector that applies when the administrator chooses this one. */
-    public static String selector(String chosen) {
-        return NOT_INVITED + "," + chosen;
+    /**
+     * Returns the names of the nodes that may run control components, or would once they are marked.
+     *
+     * @param chosen the administrator's selector, or empty for all nodes
+     */
+    public static List<String> find(KubernetesClient administrator, String chosen, boolean isMarked) {
+        String selector = Stream.of(isMarked ? LABEL : "!" + LABEL, NOT_INVITED, chosen)
+                .filter(term -> !term.isEmpty())
+                .collect(Collectors.joining(","));
+        return names(administrator, selector);
+    }
+
+    public static void mark(KubernetesClient administrator, String node) {
+        setLabel(administrator, node, "\"true\"");
+    }
+
+    public static void unmarkAll(KubernetesClient administrator) {
+        names(administrator, LABEL).forEach(node -> setLabel(administrator, node, "null"));
+    }
+
+    private static List<String> names(KubernetesClient administrator, String selector) {
+        return administrator.nodes().withLabelSelector(selector).list().getItems().stream()
+                .map(node -> node.getMetadata().getName())
+                .toList();
+    }
+
+    private static void setLabel(KubernetesClient administrator, String node, String json) {
+        administrator
+                .nodes()
+                .withName(node)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"labels\": {\"%s\": %s}}}".formatted(LABEL, json));
     }
 
     /** Restricts the control components among these objects further, to the nodes that match a label selector. */
     public static List<HasMetadata> restrict(List<HasMetadata> objects, String selector) {
-        NodeAffinity nodes = matching(selector(selector));
+        NodeAffinity nodes = matching(TRUSTED + "," + selector);
         return objects.stream()
                 .map(object -> switch (object) {
                     case Deployment deployment ->
@@ -62,8 +100,8 @@ public final class ControlNodes {
                 .build();
     }
 
-    static Affinity notInvited() {
-        return new AffinityBuilder().withNodeAffinity(matching(NOT_INVITED)).build();
+    static Affinity trusted() {
+        return new AffinityBuilder().withNodeAffinity(matching(TRUSTED)).build();
     }
 
     /** @param selector in the syntax of the zone setting {@code nodes} */

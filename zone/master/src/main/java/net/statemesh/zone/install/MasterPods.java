@@ -81,7 +81,7 @@ public final class MasterPods {
 
     /** Anti-affinity is only preferred, so that a one-node cluster also runs two masters. */
     private static Affinity apart() {
-        return new AffinityBuilder(ControlNodes.notInvited())
+        return new AffinityBuilder(ControlNodes.trusted())
                 .withNewPodAntiAffinity()
                 .addNewPreferredDuringSchedulingIgnoredDuringExecution()
                 .withWeight(100)

@@ -110,7 +110,7 @@ public final class ZonePods {
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds((long) CLOSING_SECONDS)
                 .withNodeSelector(Map.of("kubernetes.io/os", "linux"))
-                .withAffinity(ControlNodes.notInvited())
+                .withAffinity(ControlNodes.trusted())
                 .withSecurityContext(Confinement.ofPod())
                 .build();
         return new PodSpecBuilder(secured)

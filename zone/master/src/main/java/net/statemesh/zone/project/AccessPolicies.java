@@ -19,12 +19,13 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.plan.application.AccessBlueprint;
+import net.statemesh.zone.plan.project.ProjectEgress;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains the NetworkPolicies of applications with their own access or egress rules. The project's policy excludes an
- * application only while its own ingress policy exists, so it is always isolated. Each write triggers the next step
+ * application only while its own policy restricts the same direction, so it is always isolated. Each write triggers the next step
  * through the cache.
  */
 final class AccessPolicies {
@@ -36,32 +37,41 @@ final class AccessPolicies {
         this.cache = cache;
     }
 
-    /** Reconciles the policies, and returns the applications that the project's policy should exclude. */
-    List<String> build(String project) {
+    /** The applications that the project's policies should exclude. */
+    record Apart(List<String> ingress, List<String> egress) {}
+
+    Apart build(String project) {
         Map<String, NetworkPolicy> present = present(project);
-        Set<String> leftOut =
-                leftOut(cache.policies().getIndexer().getByKey(new ObjectKey(project, ProjectObjects.NAME).toString()));
-        List<String> apart = new ArrayList<>();
+        Set<String> leftOut = leftOut(project, ProjectObjects.NAME);
+        Set<String> leftOutOfEgress = leftOut(project, ProjectEgress.NAME);
+        Apart apart = new Apart(new ArrayList<>(), new ArrayList<>());
         for (Application application : cache.applicationIndex().ofProject(project)) {
             if (application.getMetadata().getDeletionTimestamp() == null
                     && application.getSpec() != null
                     && application.state().id() != null) {
-                AccessBlueprint.of(application, application.state().id()).ifPresent(wanted -> {
-                    String name = application.getMetadata().getName();
-                    NetworkPolicy stands = present.remove(name);
-                    // The ingress rule stays until the project's policy covers the application again.
-                    boolean isStillNeeded = application.getSpec().access() == null && leftOut.contains(name);
-                    if (!isStillNeeded && (stands == null || !stands.getSpec().equals(wanted.getSpec()))) {
-                        client.resource(wanted).patch(ProjectObjectWriter.APPLY);
-                    }
-                    if (application.getSpec().access() != null && stands != null && restrictsIngress(stands)) {
-                        apart.add(name);
-                    }
-                });
+                AccessBlueprint.of(application, application.state().id())
+                        .map(this::confined)
+                        .ifPresent(wanted -> {
+                            String name = application.getMetadata().getName();
+                            NetworkPolicy stands = present.remove(name);
+                            // A rule stays until the project's policy covers the application again.
+                            boolean isStillNeeded = (application.getSpec().access() == null && leftOut.contains(name))
+                                    || (application.getSpec().egress() == null && leftOutOfEgress.contains(name));
+                            if (!isStillNeeded
+                                    && (stands == null || !stands.getSpec().equals(wanted.getSpec()))) {
+                                client.resource(wanted).patch(ProjectObjectWriter.APPLY);
+                            }
+                            if (application.getSpec().access() != null && restricts(stands, "Ingress")) {
+                                apart.ingress().add(name);
+                            }
+                            if (application.getSpec().egress() != null && restricts(stands, "Egress")) {
+                                apart.egress().add(name);
+                            }
+                        });
             }
         }
         present.forEach((application, policy) -> {
-            if (!leftOut.contains(application)) {
+            if (!leftOut.contains(application) && !leftOutOfEgress.contains(application)) {
                 ExactDeletion.delete(client, policy);
             }
         });
@@ -81,11 +91,16 @@ final class AccessPolicies {
         return found;
     }
 
-    private static boolean restrictsIngress(NetworkPolicy policy) {
-        return policy.getSpec().getPolicyTypes().contains("Ingress");
+    private NetworkPolicy confined(NetworkPolicy policy) {
+        return cache.runsWorkloads() ? policy : ProjectEgress.confine(policy);
     }
 
-    private static Set<String> leftOut(@Nullable NetworkPolicy ofProject) {
+    private static boolean restricts(@Nullable NetworkPolicy policy, String direction) {
+        return policy != null && policy.getSpec().getPolicyTypes().contains(direction);
+    }
+
+    private Set<String> leftOut(String project, String policy) {
+        NetworkPolicy ofProject = cache.policies().getIndexer().getByKey(new ObjectKey(project, policy).toString());
         return ofProject == null
                 ? Set.of()
                 : ofProject.getSpec().getPodSelector().getMatchExpressions().stream()

@@ -20,6 +20,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.exact.ServerSideApply;
+import net.statemesh.zone.plan.project.ProjectEgress;
 import net.statemesh.zone.plan.project.ProjectObjects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,15 @@ final class ProjectObjectWriter {
         String name = namespace.getMetadata().getName();
         keep(cache.namespaces(), Optional.of(namespace), name, object -> "");
         String key = new ObjectKey(name, ProjectObjects.NAME).toString();
-        keep(cache.policies(), Optional.of(objects.networkPolicy(access.build(name))), key, NetworkPolicy::getSpec);
+        AccessPolicies.Apart apart = access.build(name);
+        keep(cache.policies(), Optional.of(objects.networkPolicy(apart.ingress())), key, NetworkPolicy::getSpec);
+        if (!cache.runsWorkloads()) {
+            keep(
+                    cache.policies(),
+                    Optional.of(ProjectEgress.policy(objects.networkPolicy(apart.egress()))),
+                    new ObjectKey(name, ProjectEgress.NAME).toString(),
+                    NetworkPolicy::getSpec);
+        }
         keep(cache.quotas(), objects.resourceQuota(), key, ResourceQuota::getSpec);
         keepBinding(cache.roleBindings(), objects.ownerBinding(), key);
     }

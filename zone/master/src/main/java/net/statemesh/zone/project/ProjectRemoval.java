@@ -19,6 +19,7 @@ import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.PodView;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.exact.ExactDeletion;
+import net.statemesh.zone.plan.project.ProjectEgress;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
 /**
@@ -85,6 +86,7 @@ final class ProjectRemoval {
     private String removeProjectObjects(String project) {
         String key = new ObjectKey(project, ProjectObjects.NAME).toString();
         remove(cache.policies(), key);
+        remove(cache.policies(), new ObjectKey(project, ProjectEgress.NAME).toString());
         remove(cache.quotas(), key);
         remove(cache.roleBindings(), key);
         client.resource(bare(project)).patch(ProjectObjectWriter.APPLY);

@@ -94,19 +94,19 @@ class ZonePodsTest {
     }
 
     @Test
-    void controlComponentsAvoidInvitedNodesAndStorageServicesDoNot() {
+    void controlComponentsNeedMarkedNodesAndStorageServicesDoNot() {
         List<HasMetadata> all = new ArrayList<>(OBJECTS);
         all.addAll(VolumeManifests.onCluster(SETTINGS, "r/zone:1", new StorageSettings("/k", false), List.of()));
 
         assertThat(all)
                 .filteredOn(object ->
-                        Serialization.asJson(object).contains(Labels.INVITED + "\",\"operator\":\"DoesNotExist"))
+                        Serialization.asJson(object).contains(ControlNodes.LABEL + "\",\"operator\":\"Exists"))
                 .extracting(object -> object.getMetadata().getName())
                 .containsExactly(Roles.MASTER, Roles.INGRESS, VolumeNames.CONTROLLER);
         assertThat(ControlNodes.restrict(all, "pool=trusted"))
                 .map(Serialization::asJson)
-                .filteredOn(json -> json.contains("trusted"))
+                .filteredOn(json -> json.contains("\"pool\""))
                 .hasSize(3)
-                .allMatch(json -> json.contains(Labels.INVITED));
+                .allMatch(json -> json.contains(Labels.INVITED) && json.contains(ControlNodes.LABEL));
     }
 }

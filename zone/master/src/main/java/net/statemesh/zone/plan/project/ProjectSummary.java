@@ -70,6 +70,17 @@ public final class ProjectSummary {
                         + DeletedProjects.REUSE + "=true");
     }
 
+    public ProjectStatus notIsolated() {
+        return status(
+                ProjectPhase.FAILED,
+                null,
+                false,
+                Reason.ISOLATION_UNAVAILABLE,
+                "the cluster was not seen to enforce network policies, so projects could reach each other: the"
+                        + " administrator must install a network plugin that does and keep the console's pod ready, or"
+                        + " run zone install with --allow-unisolated");
+    }
+
     /** Returns the status during deletion, with a message about what remains. */
     public ProjectStatus deleting(String left) {
         return status(ProjectPhase.DELETING, null, false, Reason.DELETING, left);
