@@ -44,6 +44,7 @@ public final class ProjectController implements AutoCloseable {
     private final ProjectAccess access;
     private final ProjectRemoval removal;
     private final RetiredNames names;
+    private final IsolationCheck isolation;
     private final String actor;
     private final Clock clock;
     private final Workers<String> workers;
@@ -63,6 +64,7 @@ public final class ProjectController implements AutoCloseable {
         this.access = new ProjectAccess(client, cache, objectWriter, queue);
         this.removal = new ProjectRemoval(client, cache, pods);
         this.names = new RetiredNames(client, cache);
+        this.isolation = new IsolationCheck(cache, queue);
         this.actor = actor;
         this.clock = clock;
         this.workers = Workers.start("project", WORKERS, queue, this::reconcile);
@@ -88,6 +90,8 @@ public final class ProjectController implements AutoCloseable {
             writeStatus(project, summary.namespaceTaken());
         } else if (names.refuses(project)) {
             writeStatus(project, summary.nameRetired());
+        } else if (isolation.refuses(name)) {
+            writeStatus(project, summary.notIsolated());
         } else {
             ProjectObjects objects = new ProjectObjects(project, access.members(name));
             objectWriter.build(objects);
