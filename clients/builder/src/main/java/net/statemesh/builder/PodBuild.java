@@ -25,6 +25,7 @@ import net.statemesh.cli.local.FolderBuild;
 import net.statemesh.cli.local.LocalFolder;
 import net.statemesh.cli.source.folder.SourceFolder;
 import net.statemesh.cli.source.git.GitAddress;
+import net.statemesh.cli.source.git.LocalGitServer;
 import net.statemesh.images.ImageErrors;
 
 /** One build, from the client's order to the result. */
@@ -61,7 +62,9 @@ record PodBuild(BuildChannel channel, Workspace workspace, Commands commands, Pa
         }
         link.follow(onLoss);
         Path sources = Files.createDirectory(work.resolve("sources"));
-        LocalFolder folder = git == null ? unpack(archive, sources, order) : LocalFolder.fetch(git, sources, link);
+        LocalFolder folder = git == null
+                ? unpack(archive, sources, order)
+                : LocalFolder.fetch(git, sources, LocalGitServer.settings(git, order.routerAuthorityPem(), work), link);
         BuildRequest request =
                 new BuildRequest(order.project(), order.application(), folder, order.settings(), order.port());
         try (Registries registries = new Registries(order, link, workspace.layers())) {

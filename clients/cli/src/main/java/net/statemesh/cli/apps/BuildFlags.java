@@ -137,7 +137,7 @@ final class BuildFlags {
                 new ZoneRegistry(api),
                 zone.environment(),
                 place,
-                new ZoneBuilder(api, BuildSize.of(cpu, memory), logins(zone)));
+                new ZoneBuilder(api, BuildSize.of(cpu, memory), logins(zone), null));
     }
 
     List<RegistryLogin> logins(Session session) {

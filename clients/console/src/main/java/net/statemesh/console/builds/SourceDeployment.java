@@ -142,8 +142,8 @@ final class SourceDeployment implements DeployListener {
                 .flatMap(Collection::stream)
                 .forEach(record.log()::hide);
         logins.forEach(login -> record.log().hide(login.password() + "\n" + login.basic()));
-        SourceBuilder builder =
-                builders.apply(new ZoneBuilder(api, BuildSize.of(method.cpu(), method.memory()), logins));
+        SourceBuilder builder = builders.apply(
+                new ZoneBuilder(api, BuildSize.of(method.cpu(), method.memory()), logins, zone.publicAuthority()));
         return new Deployer(api, project, builder, Optional.empty(), this)
                 .deploy(
                         new DeployRequest.OfApplication(

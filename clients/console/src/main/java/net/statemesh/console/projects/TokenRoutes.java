@@ -3,12 +3,8 @@ package net.statemesh.console.projects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.cli.access.Tokens;
 import net.statemesh.cli.client.ClientErrors;
@@ -18,7 +14,6 @@ import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.zone.Changes;
 import net.statemesh.console.zone.ZoneAccess;
-import org.jspecify.annotations.Nullable;
 
 /** The deploy tokens of one project, which are managed with the caller's permissions. */
 record TokenRoutes(ZoneAccess zone, Tokens tokens) {
@@ -48,7 +43,7 @@ record TokenRoutes(ZoneAccess zone, Tokens tokens) {
                     server,
                     tokens.api().who().authorityPem(),
                     null,
-                    publicAuthority(),
+                    zone.publicAuthority(),
                     issued.expires(),
                     issued.bearer());
             result.put("token", token.text()).put("expires", issued.expires());
@@ -74,15 +69,5 @@ record TokenRoutes(ZoneAccess zone, Tokens tokens) {
             throw ConsoleErrors.invalid("server", "the address of the zone's API server, as https://HOST[:PORT]");
         }
         return URI.create(text);
-    }
-
-    /** Without the routers' CA, a deploy only leaves out the check of the application's URL. */
-    private @Nullable String publicAuthority() {
-        Optional<Path> folder = zone.config().folder();
-        try {
-            return folder.isPresent() ? Files.readString(folder.get().resolve("ca.crt")) : null;
-        } catch (IOException _) {
-            return null;
-        }
     }
 }

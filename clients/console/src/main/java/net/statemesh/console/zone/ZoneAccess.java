@@ -2,8 +2,11 @@
 package net.statemesh.console.zone;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,16 @@ public final class ZoneAccess implements AutoCloseable {
 
     public ConsoleConfig config() {
         return config;
+    }
+
+    /** Returns the routers' CA as PEM, or null if this console cannot read it. */
+    public @Nullable String publicAuthority() {
+        Optional<Path> folder = config.folder();
+        try {
+            return folder.isPresent() ? Files.readString(folder.get().resolve("ca.crt")) : null;
+        } catch (IOException _) {
+            return null;
+        }
     }
 
     /**

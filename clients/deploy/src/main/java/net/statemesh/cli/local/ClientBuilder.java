@@ -86,7 +86,7 @@ public record ClientBuilder(ZoneRegistry registry, Environment environment, Plac
             case LocalFolder folder -> action.apply(folder);
             case BuildSource.Git git -> {
                 try (WorkFolder work = WorkFolder.create()) {
-                    LocalFolder folder = LocalFolder.fetch(git.address(), work.path(), listener);
+                    LocalFolder folder = LocalFolder.fetch(git.address(), work.path(), List.of(), listener);
                     // A builder in the zone receives only the files, and cannot report their commit.
                     yield action.apply(folder).withCommit(folder.commit());
                 } catch (IOException e) {

@@ -43,8 +43,9 @@ public record LocalFolder(
     }
 
     /** Checks out a commit into the empty folder {@code work}, which the caller removes. */
-    public static LocalFolder fetch(GitAddress address, Path work, DeployListener listener) throws IOException {
-        GitCheckout checkout = GitCheckout.fetch(address, work);
+    public static LocalFolder fetch(
+            GitAddress address, Path work, List<List<String>> gitSettings, DeployListener listener) throws IOException {
+        GitCheckout checkout = GitCheckout.fetch(address, work, gitSettings);
         listener.done(new FetchedCommit(checkout.commit(), checkout.subject()).line(address.url()));
         return new LocalFolder(
                 checkout.folder(), SourceFolder.Origin.COMMIT, address.toString(), work, checkout.commit());

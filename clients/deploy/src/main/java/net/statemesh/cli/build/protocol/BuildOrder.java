@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param registryName the host and port in the names of the zone's images
  * @param registryAddress the host and port at which that registry accepts pushes
  * @param authorityPem the CA of its certificate
+ * @param routerAuthorityPem the CA of the zone's own host names, or null if the client does not know it
  */
 public record BuildOrder(
         int version,
@@ -31,7 +32,8 @@ public record BuildOrder(
         String registryName,
         String registryAddress,
         @Nullable String authorityPem,
-        List<RegistryLogin> logins) {
+        List<RegistryLogin> logins,
+        @Nullable String routerAuthorityPem) {
     public static final int VERSION = 1;
 
     /** An older client sends no logins. */
@@ -65,6 +67,7 @@ public record BuildOrder(
                 registryName,
                 registryAddress,
                 authorityPem,
-                List.of());
+                List.of(),
+                null);
     }
 }

@@ -17,6 +17,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.source.Overrides;
 import net.statemesh.cli.source.SourceErrors;
 import net.statemesh.images.Registry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds in a Job that it creates as the user, so that the project's permissions, quota, network policies and billing
@@ -25,10 +26,15 @@ import net.statemesh.images.Registry;
  * given, and never fetches a Git address itself.
  *
  * @param logins for private base images; the pod receives all of them
+ * @param routerAuthority the CA of the zone's own host names as PEM, for a repository that runs in a local zone
  */
-public record ZoneBuilder(ApiClient api, BuildSize size, List<RegistryLogin> logins) implements SourceBuilder {
+public record ZoneBuilder(
+        ApiClient api,
+        BuildSize size,
+        List<RegistryLogin> logins,
+        @Nullable String routerAuthority) implements SourceBuilder {
     public ZoneBuilder(ApiClient api, BuildSize size) {
-        this(api, size, List.of());
+        this(api, size, List.of(), null);
     }
 
     @Override
@@ -57,7 +63,8 @@ public record ZoneBuilder(ApiClient api, BuildSize size, List<RegistryLogin> log
                 registry.name(),
                 registry.pushAddress(),
                 api.who().authorityPem(),
-                logins);
+                logins,
+                routerAuthority);
         BuildJob.requirePermission(api, request.project());
         String image = BuilderImage.await(registry, listener);
         BuildJob job = BuildJob.create(api, request, image, size);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +40,14 @@ public record GitCheckout(Path folder, String commit, String subject) {
         }
     }
 
-    /** Checks out an address into {@code work}, an empty folder that the caller removes. */
-    public static GitCheckout fetch(GitAddress address, Path work) throws IOException {
+    /**
+     * Checks out an address into {@code work}, an empty folder that the caller removes.
+     *
+     * @param settings further git settings, each a key and a value
+     */
+    public static GitCheckout fetch(GitAddress address, Path work, List<List<String>> settings) throws IOException {
         Path files = Files.createDirectory(work.resolve("files"));
-        Git git = new Git(files, variables(address), address::masked);
+        Git git = new Git(files, variables(address, settings), address::masked);
         String failed = "'" + address + "' cannot be fetched.";
         List<String> next = List.of(
                 "check the address, the branch, tag or commit after #, and that git can read it without a prompt");
@@ -130,22 +135,25 @@ public record GitCheckout(Path folder, String commit, String subject) {
         return folder;
     }
 
-    static Map<String, String> variables(GitAddress address) {
+    static Map<String, String> variables(GitAddress address, List<List<String>> further) {
         // Git.isUnreachable needs English messages. Unlike LC_ALL, LANGUAGE does not change the character encoding.
         Map<String, String> variables = new HashMap<>(Map.of("GIT_TERMINAL_PROMPT", "0", "LANGUAGE", "en"));
-        if (address.user().isEmpty() && address.password().isEmpty()) {
+        List<List<String>> settings = new ArrayList<>(further);
+        if (!address.user().isEmpty() || !address.password().isEmpty()) {
+            variables.put("STATEMESH_GIT_USER", address.user());
+            variables.put("STATEMESH_GIT_PASSWORD", address.password());
+            String server = "credential." + address.server();
+            // With a password, disable the user's credential helpers, which would store it. Without one, they may
+            // supply it.
+            settings.add(
+                    address.password().isEmpty()
+                            ? List.of(server + ".username", address.user())
+                            : List.of(server + ".helper", ""));
+            settings.add(List.of(server + ".helper", CREDENTIAL_HELPER));
+        }
+        if (settings.isEmpty()) {
             return variables;
         }
-        variables.put("STATEMESH_GIT_USER", address.user());
-        variables.put("STATEMESH_GIT_PASSWORD", address.password());
-        String server = "credential." + address.server();
-        // With a password, disable the user's credential helpers, which would store it. Without one, they may supply
-        // it.
-        List<List<String>> settings = List.of(
-                address.password().isEmpty()
-                        ? List.of(server + ".username", address.user())
-                        : List.of(server + ".helper", ""),
-                List.of(server + ".helper", CREDENTIAL_HELPER));
         String inherited = System.getenv().getOrDefault("GIT_CONFIG_COUNT", "");
         int count = inherited.matches("\\d{1,4}") ? Integer.parseInt(inherited) : 0;
         for (List<String> setting : settings) {

@@ -221,7 +221,7 @@ class GitSourcesTest {
     @Test
     void messagesAreEnglishForAUserWithAnotherLanguage() {
         Map<String, String> variables = new HashMap<>(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "de"));
-        variables.putAll(GitCheckout.variables(GitAddress.parse("shop")));
+        variables.putAll(GitCheckout.variables(GitAddress.parse("shop"), List.of()));
         Git git = new Git(top, variables, UnaryOperator.identity());
 
         assertThat(git.attempt("--git-dir=missing", "log").errors()).contains("fatal: not a git repository");
@@ -241,6 +241,6 @@ class GitSourcesTest {
     }
 
     private GitCheckout fetch(String address) throws IOException {
-        return GitCheckout.fetch(GitAddress.parse(address), Files.createTempDirectory(top, "work"));
+        return GitCheckout.fetch(GitAddress.parse(address), Files.createTempDirectory(top, "work"), List.of());
     }
 }

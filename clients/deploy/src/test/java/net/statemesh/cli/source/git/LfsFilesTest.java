@@ -223,7 +223,7 @@ class LfsFilesTest {
         Path work = Files.createDirectory(top.resolve("work"));
 
         assertThatThrownBy(
-                        () -> GitCheckout.fetch(GitAddress.parse(shop.folder().toString()), work))
+                        () -> GitCheckout.fetch(GitAddress.parse(shop.folder().toString()), work, List.of()))
                 .isInstanceOfSatisfying(
                         StateMeshException.class,
                         e -> assertThat(e.sentence() + e.evidence()).contains("logo.png", "git-lfs"));
