@@ -24,7 +24,8 @@ class SyncProblemsTest {
                 0,
                 new VolumeState.Term(1, "a", 1, 1, 1),
                 new VolumeState.Copies(3, false, List.of("a", "b", "c"), leaving, inSync),
-                new VolumeState.Snapshots(0, List.of()));
+                new VolumeState.Snapshots(0, List.of()),
+                "");
     }
 
     @Test

@@ -19,7 +19,7 @@ final class ClaimedVolumes {
     private static final String CLAIM_UID = ApiGroup.GROUP + "/claim-uid";
 
     /** The application label of a Volume whose claim has none, because a restore or a user created the claim. */
-    private static final String ANY_APPLICATION = "";
+    static final String ANY_APPLICATION = "";
 
     private static final Comparator<Volume> BY_LAST_USE = Comparator.comparing(
                     (Volume volume) -> volume.getStatus().deletedAt().isEmpty())
@@ -60,6 +60,10 @@ final class ClaimedVolumes {
         return claim.getMetadata()
                 .getUid()
                 .equals(volume.getMetadata().getAnnotations().get(CLAIM_UID));
+    }
+
+    static boolean wasClaimed(Volume volume) {
+        return volume.getMetadata().getAnnotations().containsKey(CLAIM_UID);
     }
 
     static ObjectMeta labelledFor(PersistentVolumeClaim claim, ObjectMeta volume) {

@@ -110,21 +110,25 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
     /** Creates the key if it is missing. Use only for a new volume. */
     String keyOrNew(String volume) throws IOException {
         if (findKey(volume).isEmpty()) {
-            objects.client
-                    .resource(new SecretBuilder()
-                            .withNewMetadata()
-                            .withNamespace(VolumeNames.KEY_NAMESPACE)
-                            .withName(volume)
-                            .endMetadata()
-                            .withImmutable(true)
-                            .addToStringData(CsiDriver.KEY, VolumeKey.generate())
-                            .build())
-                    .create();
+            storeKey(volume, VolumeKey.generate());
         }
         return key(volume);
     }
 
-    private Optional<String> findKey(String volume) {
+    void storeKey(String volume, String key) {
+        objects.client
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withNamespace(VolumeNames.KEY_NAMESPACE)
+                        .withName(volume)
+                        .endMetadata()
+                        .withImmutable(true)
+                        .addToStringData(CsiDriver.KEY, key)
+                        .build())
+                .create();
+    }
+
+    Optional<String> findKey(String volume) {
         return objects.secret(VolumeNames.KEY_NAMESPACE, volume, CsiDriver.KEY)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }

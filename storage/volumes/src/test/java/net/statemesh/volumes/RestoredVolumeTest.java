@@ -22,7 +22,8 @@ class RestoredVolumeTest {
             new VolumeState.Term(1, "a", 1, 1, 1),
             new VolumeState.Copies(2, false, List.of(), List.of(), Map.of()),
             new VolumeState.Snapshots(
-                    3, List.of(new VolumeState.Snapshot(2, "kept", 1, 1), new VolumeState.Snapshot(3, "newer", 1, 1))));
+                    3, List.of(new VolumeState.Snapshot(2, "kept", 1, 1), new VolumeState.Snapshot(3, "newer", 1, 1))),
+            "");
 
     @Test
     void restoredVolumeTakesItsSnapshotsFromTheCatalogOnce() {

@@ -24,7 +24,8 @@ class VolumeHealthTest {
             0,
             new VolumeState.Term(1, "a", 1, 1, 1),
             new VolumeState.Copies(2, false, List.of("a", "b"), List.of(), Map.of("a", 1L, "b", 2L)),
-            new VolumeState.Snapshots(0, List.of()));
+            new VolumeState.Snapshots(0, List.of()),
+            "");
     private static final Map<String, String> FAILED = Map.of("v", "its block device is disconnected");
 
     private static VolumeStatus status(Map<String, String> failedOnUser, Map<String, String> failedElsewhere) {

@@ -53,7 +53,8 @@ public final class Catalog {
                 atMillis,
                 new Term(0, "", 0, 0, 0),
                 new Copies(create.copies(), create.fast(), List.of(), List.of(), Map.of()),
-                new Snapshots(0, List.of()));
+                new Snapshots(0, List.of()),
+                create.sealedKey());
     }
 
     private static @Nullable VolumeState changed(VolumeState old, Command command, long atMillis) {

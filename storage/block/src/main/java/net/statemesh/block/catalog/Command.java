@@ -11,8 +11,13 @@ import java.util.Map;
 public sealed interface Command {
     String volume();
 
-    record Create(String volume, long sizeBytes, int copies, boolean fast, String keyCheck, boolean filling)
-            implements Command {}
+    record Create(
+            String volume, long sizeBytes, int copies, boolean fast, String keyCheck, boolean filling, String sealedKey)
+            implements Command {
+        public Create {
+            sealedKey = sealedKey == null ? "" : sealedKey; // earlier versions store none
+        }
+    }
 
     /** Adds a volume from a lost catalog, as its nodes report it. */
     record Recover(String volume, VolumeState state) implements Command {}

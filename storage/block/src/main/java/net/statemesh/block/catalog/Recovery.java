@@ -84,6 +84,7 @@ public final class Recovery {
                         state.scrubbedAtMillis(),
                         state.term(),
                         state.copies(),
-                        state.snapshots()));
+                        state.snapshots(),
+                        state.sealedKey()));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param keyCheck the fingerprint of the encryption key
  * @param filling whether a restore from a snapshot or backup is in progress
  * @param scrubbedAtMillis the time of the last full scrub, initially the creation time
+ * @param sealedKey the encryption key and the owner, which only the volume controller can decrypt; may be empty
  */
 public record VolumeState(
         String id,
@@ -22,8 +23,13 @@ public record VolumeState(
         long scrubbedAtMillis,
         Term term,
         Copies copies,
-        Snapshots snapshots) {
+        Snapshots snapshots,
+        String sealedKey) {
     public static final long MAX_BYTES = 4L << 40;
+
+    public VolumeState {
+        sealedKey = sealedKey == null ? "" : sealedKey; // earlier versions store none
+    }
 
     /**
      * The term of one primary ({@code head}).
@@ -89,11 +95,29 @@ public record VolumeState(
 
     VolumeState with(Term newTerm, Copies newCopies, Snapshots newSnapshots) {
         return new VolumeState(
-                id, revision + 1, sizeBytes, keyCheck, filling, scrubbedAtMillis, newTerm, newCopies, newSnapshots);
+                id,
+                revision + 1,
+                sizeBytes,
+                keyCheck,
+                filling,
+                scrubbedAtMillis,
+                newTerm,
+                newCopies,
+                newSnapshots,
+                sealedKey);
     }
 
     VolumeState with(long newSizeBytes, boolean stillFilling, long newScrubbedAtMillis) {
         return new VolumeState(
-                id, revision + 1, newSizeBytes, keyCheck, stillFilling, newScrubbedAtMillis, term, copies, snapshots);
+                id,
+                revision + 1,
+                newSizeBytes,
+                keyCheck,
+                stillFilling,
+                newScrubbedAtMillis,
+                term,
+                copies,
+                snapshots,
+                sealedKey);
     }
 }

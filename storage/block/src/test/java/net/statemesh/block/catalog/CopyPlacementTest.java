@@ -46,7 +46,7 @@ class CopyPlacementTest {
     }
 
     private VolumeState create(String id, long gibibytes, int copies, boolean fast) {
-        catalog.apply(new Command.Create(id, gibibytes * GIB, copies, fast, "", false), 1);
+        catalog.apply(new Command.Create(id, gibibytes * GIB, copies, fast, "", false, ""), 1);
         return plan(id);
     }
 

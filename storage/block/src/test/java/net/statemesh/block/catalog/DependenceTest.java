@@ -24,7 +24,8 @@ class DependenceTest {
                 0,
                 new VolumeState.Term(1, "", 0, 0, 0),
                 new VolumeState.Copies(3, false, List.of(), List.of(), inStep),
-                new VolumeState.Snapshots(0, List.of()));
+                new VolumeState.Snapshots(0, List.of()),
+                "");
         return new Dependence(
                 Stream.of("a", "b", "c", "d")
                         .map(node -> new Host(

@@ -28,7 +28,8 @@ class RecoveryTest {
                         placed,
                         List.of(),
                         Stream.of(inSync).collect(Collectors.toMap(node -> node, _ -> 1L))),
-                new VolumeState.Snapshots(0, List.of()));
+                new VolumeState.Snapshots(0, List.of()),
+                "");
     }
 
     @Test

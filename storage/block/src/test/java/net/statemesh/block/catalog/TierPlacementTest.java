@@ -28,7 +28,7 @@ class TierPlacementTest {
             Catalog catalog = new Catalog(List.of());
             Map<String, Tier> lowest = new HashMap<>();
             for (int change = 0; change < 6; change++) {
-                catalog.apply(new Command.Create("v" + change, SIZE, random.nextInt(2, 4), false, "", false), 1);
+                catalog.apply(new Command.Create("v" + change, SIZE, random.nextInt(2, 4), false, "", false, ""), 1);
                 catalog.volumes()
                         .forEach(volume ->
                                 lowest.put(volume.id(), List.of(Tier.values()).get(random.nextInt(3))));
@@ -181,6 +181,7 @@ class TierPlacementTest {
                         List.of(),
                         nodes.stream().collect(Collectors.toMap(node -> node, _ -> 1L)),
                         nodes.stream().filter("xyz"::contains).toList()),
-                new VolumeState.Snapshots(0, List.of()));
+                new VolumeState.Snapshots(0, List.of()),
+                "");
     }
 }

@@ -34,7 +34,7 @@ class VouchedReplicaTest implements Surroundings {
     private long nowMillis;
 
     VouchedReplicaTest() {
-        catalog.apply(new Command.Create("db", Geometry.STANDARD.extentBytes(), 3, false, "", false), 1);
+        catalog.apply(new Command.Create("db", Geometry.STANDARD.extentBytes(), 3, false, "", false, ""), 1);
         catalog.apply(new Command.Place("db", 1, List.of("a", "b", "v"), List.of(), List.of("a", "b")), 1);
         catalog.apply(new Command.Acquire("db", 0, "earlier", 1, 1), 1);
         catalog.apply(new Command.Update("db", 1, 1, Map.of("a", 1L, "b", 1L, "v", 1L), List.of(), false, false), 1);

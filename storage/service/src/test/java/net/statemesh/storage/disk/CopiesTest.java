@@ -25,7 +25,8 @@ class CopiesTest {
             0,
             new VolumeState.Term(3, "primary", 1, 0, 0),
             new VolumeState.Copies(1, false, List.of("here"), List.of(), Map.of()),
-            new VolumeState.Snapshots(0, List.of()));
+            new VolumeState.Snapshots(0, List.of()),
+            "");
 
     @Test
     void onlyThePrimaryCanReleaseALease(@TempDir Path folder) throws IOException {

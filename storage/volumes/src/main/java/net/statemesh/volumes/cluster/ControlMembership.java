@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import net.statemesh.api.node.NodeGrant;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.node.TrustTier;
@@ -113,7 +114,15 @@ public final class ControlMembership implements Membership, AutoCloseable {
                     lost.generation(),
                     lost.nodeAddresses(),
                     lost.hasUnvouchedNodes());
-            client.resource(withDirectory(present, empty)).update();
+            // Any node may have received replicas since the list was backed up.
+            String all = client.nodes().list().getItems().stream()
+                    .map(node -> node.getMetadata().getName())
+                    .collect(Collectors.joining("\n"));
+            client.resource(withDirectory(present, empty)
+                            .edit()
+                            .addToData(VolumeNames.WOKEN_NODES, all)
+                            .build())
+                    .update();
         }
     }
 

@@ -195,7 +195,7 @@ class StorageWakeupTest {
     }
 
     private static Command.Create volume(String id, long gibibytes) {
-        return new Command.Create(id, gibibytes * GIB, 3, false, "", false);
+        return new Command.Create(id, gibibytes * GIB, 3, false, "", false, "");
     }
 
     /** Creates the volume as soon as the rule permits, and returns the nodes of its first placement. */

@@ -36,7 +36,8 @@ class FillServerTest {
             0,
             new VolumeState.Term(1, primary, 0, 0, 0),
             new VolumeState.Copies(3, false, List.of("node-1", "node-2"), List.of(), Map.of()),
-            new VolumeState.Snapshots(0, List.of()))));
+            new VolumeState.Snapshots(0, List.of()),
+            "")));
     private final FillProgress progress = FillProgress.resumed(STARTED);
 
     private final Source source = new Source() {

@@ -67,7 +67,7 @@ public final class VolumeWorld {
         for (int i = random.nextInt(3, 6); i > 0; i--) {
             machines.add(new Machine(this, new FaultyDisk(randomness.of("disk", i), flaw == Flaw.DISKS_IGNORE_SYNCS)));
         }
-        apply(new Command.Create(VOLUME, 6L * GEOMETRY.extentBytes(), random.nextInt(2, 4), false, "", false));
+        apply(new Command.Create(VOLUME, 6L * GEOMETRY.extentBytes(), random.nextInt(2, 4), false, "", false, ""));
     }
 
     public static Outcome run(long seed) {

@@ -178,7 +178,7 @@ public final class LoopbackZone implements AutoCloseable {
 
     public void create(String volume, long sizeBytes, int copies, String key) throws IOException, InterruptedException {
         ask(new Question.Decide(
-                new Command.Create(volume, sizeBytes, copies, false, new VolumeKey(key).check(), false)));
+                new Command.Create(volume, sizeBytes, copies, false, new VolumeKey(key).check(), false, "")));
     }
 
     public AttachedVolume attach(int node, String volume, String key) throws IOException, InterruptedException {
