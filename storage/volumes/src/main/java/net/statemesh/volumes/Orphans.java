@@ -41,6 +41,7 @@ final class Orphans {
     /** @param inProjects the IDs of the volumes that have a Volume */
     void clear(View zone, Set<String> inProjects) throws IOException, InterruptedException {
         Set<String> orphans = zone.volumes().stream()
+                .filter(state -> !LostVolumes.isUnknown(means.objects(), state))
                 .map(VolumeState::id)
                 .filter(id -> !inProjects.contains(id))
                 .collect(Collectors.toSet());

@@ -119,7 +119,7 @@ final class Reconciliation {
             return Outcome.DONE;
         }
         VolumeHealth health = state == null ? null : new VolumeHealth(state, zone, placement);
-        if (claim == null && health != null && !health.usedOn().isEmpty()) {
+        if (claim == null && health != null && (!health.usedOn().isEmpty() || LostVolumes.awaitsClaim(volume))) {
             postponeExpiry();
         }
         if (claim == null && shouldDestroy(health)) {
@@ -249,9 +249,15 @@ final class Reconciliation {
             write(VolumeStatus.pending(name, "", restoration.source(), "").withTransfers(null, restoration.status()));
         }
         requireQuota(sizeBytes, "");
-        String check = new VolumeKey(means.sources.keyOrNew(id)).check();
-        Command.Create create =
-                new Command.Create(id, sizeBytes, Math.min(terms.copies(), nodes), terms.fast(), check, asked != null);
+        String key = means.sources.keyOrNew(id);
+        Command.Create create = new Command.Create(
+                id,
+                sizeBytes,
+                Math.min(terms.copies(), nodes),
+                terms.fast(),
+                new VolumeKey(key).check(),
+                asked != null,
+                new RecoveryKeys(means.objects.client, means.clock).seal(id, key, project, name));
         if (!means.membership.requestNodes(create)) {
             return false;
         }

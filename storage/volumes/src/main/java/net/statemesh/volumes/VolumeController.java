@@ -64,6 +64,7 @@ public final class VolumeController implements AutoCloseable {
     private final Parts parts = new Parts();
     private final WorkQueue<String> surveys = new WorkQueue<>();
     private final Reconciliation.Dependencies means;
+    private final LostVolumes lost;
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
     private final Orphans orphans;
 
@@ -113,6 +114,7 @@ public final class VolumeController implements AutoCloseable {
                 clock,
                 membership);
         orphans = new Orphans(means);
+        lost = new LostVolumes(objects, storage, means.sources(), clock);
         parts.keep(() -> running.values().forEach(Thread::interrupt));
         objects.onChange(() -> surveys.add(ZONE));
         parts.keep(Daemon.start(
@@ -141,6 +143,7 @@ public final class VolumeController implements AutoCloseable {
         if (zone == null) {
             return POLL_INTERVAL;
         }
+        lost.recover(zone);
         List<Volume> volumes = objects.volumes();
         Map<String, PersistentVolumeClaim> claims = ClaimedVolumes.of(objects.claims(), volumes);
         claims.forEach((key, claim) -> {
