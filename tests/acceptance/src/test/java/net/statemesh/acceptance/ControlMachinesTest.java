@@ -273,7 +273,10 @@ class ControlMachinesTest {
         machines.refuses(4, RESTORE, "has the address 192.0.2.2");
         machines.powerOff(4);
         machines.powerOn(2, "control-2", "replacement");
-        machines.run(2, RESTORE);
+        machines.refuses(2, RESTORE, "does not know which nodes were revoked");
+        machines.run(5, "cp /var/lib/statemesh/mesh/membership.json /srv");
+        assertThat(machines.run(2, RESTORE + " --membership /srv/membership.json 2>&1"))
+                .contains("need new credentials", "alice");
 
         assertThat(machines.run(2, "kubectl get secret kept -o jsonpath={.data.key} | base64 -d"))
                 .isEqualTo("plaintext-marker");

@@ -59,12 +59,12 @@ class RestoreMachinesTest {
     private static String commandsOfTheRunbook(BareMachines machines) {
         String section =
                 machines.run(1, "sed -n '/^### Restore from a bucket/,/^## /p' /usr/share/doc/statemesh/runbook.md");
-        assertThat(section).contains(RESTORE + "\n", "AWS_ENDPOINT_URL", "--binaries DIR");
+        assertThat(section).contains(RESTORE + "\n", "AWS_ENDPOINT_URL", "--binaries DIR", "--nodes");
         return SHELL_BLOCK
                 .matcher(section)
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining())
-                .replace(RESTORE + "\n", RESTORE + BareMachines.BINARIES + "\n");
+                .replace(RESTORE + "\n", RESTORE + " --nodes node-" + NODE + BareMachines.BINARIES + "\n");
     }
 }

@@ -39,7 +39,11 @@ public final class MeshGrants implements GrantSource {
      */
     @Override
     public AutoCloseable watch(Consumer<Membership> listener) {
-        return watch(store, entry -> entry.isVouched() || entry.isBanned(), listener);
+        return watch(store, MeshGrants::isRemembered, listener);
+    }
+
+    static boolean isRemembered(MachineEntry revoked) {
+        return revoked.isVouched() || revoked.isBanned();
     }
 
     /** Passes on the whole membership after each change, until the result is closed. */

@@ -11,19 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.output.Table;
+import net.statemesh.join.grant.RestoredMachines.Witness;
 import net.statemesh.launcher.backup.BackupBucket;
 import net.statemesh.launcher.backup.BackupManifest;
 import net.statemesh.launcher.backup.BackupSource;
 import net.statemesh.launcher.backup.ControlBackup;
 import net.statemesh.launcher.backup.ControlRestore;
+import net.statemesh.launcher.backup.EndedAccess;
 import net.statemesh.launcher.backup.RestoreResult;
 import net.statemesh.launcher.backup.StoredBackup;
 import net.statemesh.launcher.backup.ZoneBackupErrors;
@@ -35,6 +37,7 @@ import net.statemesh.launcher.folder.ChainRecord;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.Person;
 import net.statemesh.launcher.person.Typed;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +51,8 @@ import picocli.CommandLine.Spec;
             "Restore a backup into an empty folder (--data DIR), or into the stopped zone that it was taken from.",
             "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
             "An existing chain is left as it is. Without one, a local zone starts a new chain, and a control machine continues that of the backup.",
-            "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install and --timeout apply.",
+            "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install, --timeout, --membership and --nodes apply.",
+            "Users, logins, deploy tokens, members and invitations keep their access only if the store that --replace moves aside still has them.",
             ZoneBucketOptions.HELP
         },
         footer = {
@@ -61,6 +65,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class ZoneRestoreCommand implements Callable<Integer> {
     private static final int MAX_LISTED = 5;
+    private static final String NEWER_VOLUMES =
+            " return to their projects as deleted volumes, if the backup has a recovery key";
 
     private final Session session;
 
@@ -87,6 +93,20 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
             description = "Move the zone's existing API store aside, and use the one from the backup.")
     private boolean replacesStore;
 
+    @Option(
+            names = "--membership",
+            paramLabel = "FILE",
+            description =
+                    "Copy of /var/lib/statemesh/mesh/membership.json from a trusted node. Nodes that it lacks are revoked.")
+    private @Nullable Path membership;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The nodes and edge machines that still belong to the zone. All others are revoked.")
+    private @Nullable List<String> nodes;
+
     @Mixin
     private final PassphraseOption passphrase = new PassphraseOption();
 
@@ -111,9 +131,9 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
         if (!onlyLists && !ZoneBucketOptions.isUrl(location)) {
             return restore(BackupSource.of(Path.of(location)));
         }
-        String url = ZoneBucketOptions.url(session, location);
+        String url = ZoneBucketOptions.url(session.environment(), location);
         String folder = url.replaceFirst("/[^/]+\\.age$", "");
-        try (BackupBucket backups = new BackupBucket(folder, bucket.access(session, folder, ""))) {
+        try (BackupBucket backups = new BackupBucket(folder, bucket.access(session.environment(), folder, ""))) {
             if (onlyLists) {
                 print(backups.list());
                 return 0;
@@ -159,15 +179,7 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
         }
         ZoneFolder folder = ZoneChoice.existing(session);
         ZoneRestore.check(backup, folder, replacesStore);
-        List<String> newer = ZoneRestore.volumesWithoutKey(backup, folder);
-        if (!newer.isEmpty()
-                && !confirmation.given(
-                        session,
-                        "The backup has no key for these newer volumes, whose replicas are deleted "
-                                + VolumeNames.KEPT.toDays() + " days after the zone starts: " + some(newer)
-                                + ". Restore it anyway?")) {
-            return 0;
-        }
+        InapplicableOptions.reject(command, "the backup of a local zone", "--membership", "--nodes");
         Optional<Person> person = Person.behindRoot(session.environment().variables());
         if (person.isPresent() && Files.notExists(folder.zoneJson())) {
             person.get().makeFolder(folder.root());
@@ -183,18 +195,22 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
 
     private void restoreControlMachine(BackupSource source, String secret, BackupManifest backup) throws IOException {
         ZoneFolder folder = ControlOptions.folder(session, command);
-        String loss = "Volumes that were created after " + backup.createdAt()
-                + " have no key in the backup, so their data is lost.";
-        if (replacesStore && !confirmation.given(session, loss + " Replace the zone's data?")) {
+        Optional<Witness> witness = witness();
+        if (replacesStore
+                && !confirmation.given(
+                        session, "Changes after " + backup.createdAt() + " are undone. Replace the zone's data?")) {
             return;
         }
         boolean hadChain = new OwnChain(folder).exists();
-        ControlRestore restore = new ControlRestore(control.setup(session), replacesStore);
+        ControlRestore restore = new ControlRestore(control.setup(session), replacesStore, witness);
         try (Closeable _ = ControlLock.take(folder)) {
-            ControlMachine machine = new ControlBackup(secret, restore.setup().plane())
+            ControlRestore.Restored restored = new ControlBackup(
+                            secret, restore.setup().plane())
                     .unpack(source, folder, unpacked -> restore.run(folder, unpacked));
-            List<String> notes = new ArrayList<>(
-                    List.of(loss, "Revoke again every node, user and token that you revoked after that time."));
+            ControlMachine machine = restored.machine();
+            List<String> notes = new ArrayList<>(describe(restored.endedAccess()));
+            note(notes, "These machines were revoked, and need a new invitation", restored.revokedMachines());
+            notes.add("Volumes that were created after " + backup.createdAt() + NEWER_VOLUMES + ".");
             if (machine.settings().chain().isEmpty()) {
                 notes.add("The zone has no chain, so it holds no elections and uses all nodes.");
             }
@@ -212,7 +228,9 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
     private List<String> lines(RestoreResult result, ZoneFolder folder) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("Restored zone " + result.zone() + " as of " + result.createdAt() + " into " + folder.root() + ".");
-        lines.add("  Later changes are undone: revoke again any user or token that you revoked after that time.");
+        List<String> notes = new ArrayList<>(describe(result.endedAccess()));
+        note(notes, "These newer volumes" + NEWER_VOLUMES, result.newerVolumes());
+        notes.forEach(note -> lines.add("  " + note));
         if (!result.replacedStore().isEmpty()) {
             lines.add("  The previous API store is in " + result.replacedStore() + ".");
         }
@@ -235,6 +253,35 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
                         .asRoot("up" + (hadNoElections ? " --no-elections" : "") + " --data "
                                 + Typed.quoted(folder.root().toString())));
         return lines;
+    }
+
+    private Optional<Witness> witness() {
+        if (nodes == null) {
+            return Optional.ofNullable(membership).map(Witness::inFile);
+        }
+        InapplicableOptions.reject(command, "a restore with --nodes", "--membership");
+        return Optional.of(
+                Witness.naming(nodes.stream().filter(name -> !name.isEmpty()).collect(Collectors.toSet())));
+    }
+
+    private static List<String> describe(EndedAccess ended) {
+        List<String> notes = new ArrayList<>(
+                List.of(
+                        ended.compared()
+                                ? "The revocations in the previous API store were applied."
+                                : "No newer API store was readable, so all users, logins, deploy tokens, members and invitations have ended."));
+        note(notes, "These users need new credentials ('statemesh users add NAME --reuse-name')", ended.users());
+        note(notes, "These users are blocked ('statemesh users settings')", ended.blocked());
+        note(notes, "These members were removed", ended.members());
+        note(notes, "These deploy tokens were deleted", ended.deployTokens());
+        return notes;
+    }
+
+    /** Lists all names, because the zone no longer has them. */
+    private static void note(List<String> notes, String text, List<String> names) {
+        if (!names.isEmpty()) {
+            notes.add(text + ": " + String.join(", ", names) + ".");
+        }
     }
 
     private static String some(List<String> names) {

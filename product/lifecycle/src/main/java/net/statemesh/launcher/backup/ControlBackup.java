@@ -38,8 +38,8 @@ public final class ControlBackup {
 
     /** Uses a backup while it is unpacked. */
     @FunctionalInterface
-    public interface Use {
-        ControlMachine of(UnpackedBackup backup) throws IOException;
+    public interface Use<T> {
+        T of(UnpackedBackup backup) throws IOException;
     }
 
     /** A verified backup in a bucket. */
@@ -163,11 +163,11 @@ public final class ControlBackup {
     }
 
     /** Unpacks and verifies a backup inside the zone folder, uses it, and deletes what is left of it. */
-    public ControlMachine unpack(Path file, ZoneFolder folder, Use use) throws IOException {
+    public <T> T unpack(Path file, ZoneFolder folder, Use<T> use) throws IOException {
         return unpack(BackupSource.of(file), folder, use);
     }
 
-    public ControlMachine unpack(BackupSource source, ZoneFolder folder, Use use) throws IOException {
+    public <T> T unpack(BackupSource source, ZoneFolder folder, Use<T> use) throws IOException {
         String file = source.location();
         Path work = emptyWorkFolder(folder);
         try {

@@ -9,6 +9,7 @@ import java.util.List;
  * @param volumesWithoutData volumes of the backup that have no replica in the zone's folder
  * @param newChain whether the next {@code up} starts a new chain
  * @param replacedStore the folder that now holds the previous API store; empty if there was none
+ * @param newerVolumes volumes with replicas in the zone's folder that were created after the backup
  */
 public record RestoreResult(
         String zone,
@@ -16,4 +17,6 @@ public record RestoreResult(
         boolean images,
         List<String> volumesWithoutData,
         boolean newChain,
-        String replacedStore) {}
+        String replacedStore,
+        List<String> newerVolumes,
+        EndedAccess endedAccess) {}

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.node.OperatorSettings;
@@ -44,7 +45,17 @@ final class RestoredObjects {
         return name.startsWith(VolumeNames.idOfClaim(""));
     }
 
-    static void prepare(Path file, Instant now, boolean hasNewChain) throws IOException {
+    /** Returns the access in the store that a restore replaces, or empty if it is missing or damaged. The store is not touched. */
+    static Optional<AccessObjects> survivingAccess(Path dataFolder, Path workFolder, Instant now) {
+        try (StoreFile store = StoreFile.open(StoreFile.copy(dataFolder, workFolder))) {
+            return Optional.of(AccessObjects.in(new FileAccessStore(store, now)));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    static EndedAccess prepare(Path file, Instant now, boolean hasNewChain, Optional<AccessObjects> survivor)
+            throws IOException {
         try (StoreFile store = StoreFile.open(file)) {
             store.skipRevisions(SKIPPED_REVISIONS);
             RestoredDeletions.renew(store, now);
@@ -56,6 +67,10 @@ final class RestoredObjects {
                 // the master would keep the old chain's election, whose epoch is higher than any of the new one
                 store.delete(new ObjectKey("configmaps", SystemNames.NAMESPACE, SystemNames.NODE_SET_CONFIG_MAP));
             }
+            FileAccessStore access = new FileAccessStore(store, now);
+            AccessReview review = new AccessReview(AccessObjects.in(access), survivor);
+            review.applyTo(access);
+            return review.result();
         }
     }
 

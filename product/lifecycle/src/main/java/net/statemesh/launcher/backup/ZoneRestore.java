@@ -97,13 +97,6 @@ public final class ZoneRestore {
                 ZoneBackupErrors.BAD_TARGET, sentence, List.of("nothing was changed"), List.of(next));
     }
 
-    /** The volumes that have replicas in {@code folder} but were created after the backup, which therefore lacks their keys. */
-    public static List<String> volumesWithoutKey(BackupManifest backup, ZoneFolder folder) throws IOException {
-        return volumesOnDisk(folder).stream()
-                .filter(id -> !backup.volumeKeys().contains(id))
-                .toList();
-    }
-
     private static Set<String> volumesOnDisk(ZoneFolder folder) throws IOException {
         Set<String> ids = new TreeSet<>();
         for (Path node : BackupContents.children(folder.nodes())) {
@@ -175,7 +168,12 @@ public final class ZoneRestore {
             throws IOException {
         Instant now = clock.instant();
         boolean hasNoChain = Files.notExists(folder.network());
-        RestoredObjects.prepare(work.resolve(BackupContents.STORE), now, hasNoChain);
+        Path scratch = Files.createTempDirectory(work, "replaced");
+        EndedAccess ended = RestoredObjects.prepare(
+                work.resolve(BackupContents.STORE),
+                now,
+                hasNoChain,
+                RestoredObjects.survivingAccess(folder.master(), scratch, now));
         for (String name : missing) {
             move(work.resolve(name), folder.root().resolve(name));
         }
@@ -191,7 +189,9 @@ public final class ZoneRestore {
                         && ChainRecord.in(folder)
                                 .filter(chain -> !chain.validators().isEmpty())
                                 .isPresent(),
-                replaced);
+                replaced,
+                onDisk.stream().filter(id -> !backup.volumeKeys().contains(id)).toList(),
+                ended);
     }
 
     /** Also moves a write-ahead log without its database, which SQLite would apply to the restored one. */

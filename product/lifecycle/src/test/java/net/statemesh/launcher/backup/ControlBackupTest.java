@@ -128,8 +128,8 @@ class ControlBackupTest {
     }
 
     private void restore(ControlMachine target, boolean replaces, Instant now) throws IOException {
-        ControlRestore restore =
-                new ControlRestore(new MachineSetup(TestMachines.plane(root, now), Optional.of(root), false), replaces);
+        ControlRestore restore = new ControlRestore(
+                new MachineSetup(TestMachines.plane(root, now), Optional.of(root), false), replaces, Optional.empty());
         backups.unpack(file, target.folder(), backup -> restore.run(target.folder(), backup));
     }
 }

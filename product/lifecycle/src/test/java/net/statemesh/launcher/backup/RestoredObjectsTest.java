@@ -57,7 +57,7 @@ class RestoredObjectsTest {
         }
     }
 
-    private static ApiServer startApi(ZoneFolder folder, String address) throws IOException {
+    static ApiServer startApi(ZoneFolder folder, String address) throws IOException {
         Duration validity = Duration.ofDays(1);
         CertificateAuthority authority =
                 CertificateAuthority.create("zone", List.of(), validity, Clock.systemUTC(), new SecureRandom());

@@ -181,7 +181,16 @@ class ZoneBackupTest {
                 .containsEntry(BLOB, "content of " + BLOB)
                 .containsEntry(recovered + "account.key", "content of account.key");
         assertThat(Files.getPosixFilePermissions(empty.key("zone-ca"))).isEqualTo(AtomicFile.OWNER_ONLY);
-        assertThat(result).isEqualTo(new RestoreResult("z", TAKEN.toString(), true, List.of("pvc-1"), true, ""));
+        assertThat(result)
+                .isEqualTo(new RestoreResult(
+                        "z",
+                        TAKEN.toString(),
+                        true,
+                        List.of("pvc-1"),
+                        true,
+                        "",
+                        List.of(),
+                        new EndedAccess(false, List.of(), List.of(), List.of(), List.of())));
         try (ObjectStore store = ObjectStore.open(empty.master())) {
             assertThat(store.get(VOLUME_KEY).tree().at("/data/key").asText()).isEqualTo("the volume key");
             assertThat(store.get(NODE_SET)).isNull();
@@ -227,10 +236,11 @@ class ZoneBackupTest {
         String current = files(zone.master()).get(StoreFile.NAME);
         write(zone, "nodes/node-1/storage/copies/pvc-2/data", "a newer volume");
         assertRefused(ZoneBackupErrors.BAD_TARGET, "--replace", () -> restoreInto(zone, false));
-        assertThat(ZoneRestore.volumesWithoutKey(restore.verify(file), zone)).containsExactly("pvc-2");
 
         RestoreResult result = restoreInto(zone, true);
 
+        assertThat(result.newerVolumes()).containsExactly("pvc-2");
+        assertThat(result.endedAccess().compared()).isTrue();
         assertThat(files(Path.of(result.replacedStore()))).isEqualTo(Map.of(StoreFile.NAME, current));
     }
 

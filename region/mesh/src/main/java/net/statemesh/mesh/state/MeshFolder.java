@@ -94,6 +94,17 @@ public record MeshFolder(Path path) {
         return read(MEMBERSHIP, Membership.class).orElse(Membership.EMPTY);
     }
 
+    /** Reads a copy of another machine's membership file. */
+    public static Membership membershipIn(Path file) {
+        MeshFolder folder = new MeshFolder(file.resolveSibling(""));
+        String name = String.valueOf(file.getFileName());
+        return folder.read(name, Membership.class).orElseThrow(() -> folder.unusable(name, "it does not exist"));
+    }
+
+    public Path membershipFile() {
+        return path.resolve(MEMBERSHIP);
+    }
+
     /** Returns where the peers were last known to be, by name. */
     public Map<String, List<Endpoint>> endpoints() {
         return read(ENDPOINTS, Endpoints.class).map(Endpoints::members).orElse(Map.of());

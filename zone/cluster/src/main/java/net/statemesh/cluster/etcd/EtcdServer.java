@@ -110,6 +110,16 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
      * Watches with an older revision must list again.
      */
     public void restore(Path snapshot, Duration age, Path target) throws IOException {
+        restore(snapshot, age, target, true);
+    }
+
+    /** Creates the data of a new cluster with this one member from a stopped member's data, even if that has lost its quorum. */
+    public void copyAlone(Path data, Path target) throws IOException {
+        restore(data.resolve("member/snap/db"), Duration.ZERO, target, false);
+    }
+
+    /** Only a snapshot ends with a hash. */
+    private void restore(Path snapshot, Duration age, Path target, boolean hasHash) throws IOException {
         EtcdClient.run(
                 "restore the snapshot",
                 List.of(
@@ -123,6 +133,7 @@ public record EtcdServer(Path binaries, Path home, Path pki, String name, String
                         "--initial-cluster-token=" + UUID.randomUUID(),
                         "--initial-advertise-peer-urls=" + peerUrl(address),
                         "--bump-revision=" + Math.max(1, age.toSeconds()) * REVISIONS_PER_SECOND,
+                        "--skip-hash-check=" + !hasHash,
                         "--mark-compacted"));
     }
 

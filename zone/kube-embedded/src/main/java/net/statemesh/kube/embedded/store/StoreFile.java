@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded.store;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,10 +17,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import net.statemesh.machine.Json;
 
 /**
- * A store that no server has open, such as the copy in a backup. Changes take effect one by one, without validation or
- * a new revision.
+ * A store that no server has open, such as the copy in a backup. Changes take effect one by one, without
+ * validation.
  */
 public final class StoreFile implements AutoCloseable {
     /** The name of the store in a server's data folder. SQLite's side files begin with it. */
@@ -152,6 +154,26 @@ public final class StoreFile implements AutoCloseable {
                 throw new SQLException(key + " does not exist");
             }
             return rows.getBytes(1);
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Adds an object at a new revision. */
+    public void create(ObjectKey key, ObjectNode object) throws IOException {
+        skipRevisions(1);
+        try (PreparedStatement query = prepare("SELECT revision FROM counter");
+                ResultSet rows = query.executeQuery()) {
+            long revision = rows.next() ? rows.getLong(1) : 0;
+            ObjectNode stored = object.deepCopy();
+            stored.withObject("/metadata").put("resourceVersion", Long.toString(revision));
+            update(
+                    "INSERT INTO objects(resource, namespace, name, revision, json) VALUES(?,?,?,?,?)",
+                    key.resource(),
+                    key.namespace(),
+                    key.name(),
+                    revision,
+                    Json.bytes(stored));
         } catch (SQLException e) {
             throw failure(e);
         }
