@@ -197,6 +197,36 @@ class RouterWatchTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void routerThatCannotListSuspensionsServesOnlyRoutesWithReplicas() throws Exception {
+        deploy();
+        makePod("shop-1", true);
+        LiveRoutes live = new LiveRoutes();
+        try (KubernetesClient router = withEarlierRoles()) {
+            try (KubernetesRoutes watch = new KubernetesRoutes(router, live)) {
+                watch.start();
+                await().until(() -> live.keys().contains("shops/shop"));
+            }
+            declareSuspensions();
+            try (KubernetesRoutes watch = new KubernetesRoutes(router, live)) {
+                watch.start();
+                await().until(watch::isSynced);
+                assertThat(live.keys()).contains("shops/shop");
+
+                client.pods()
+                        .inNamespace(PROJECT)
+                        .withName("shop-1")
+                        .withGracePeriod(0)
+                        .delete();
+                await().until(() -> !live.keys().contains("shops/shop"));
+
+                makePod("shop-2", true);
+                await().until(() -> live.keys().contains("shops/shop"));
+            }
+        }
+    }
+
     private void declareSuspensions() {
         client.resource(RouterFixture.ZONE.toConfigMap())
                 .edit(settings -> settings.edit()

@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import net.statemesh.api.ConsistentIndex;
@@ -260,9 +259,7 @@ public final class KubernetesRoutes implements AutoCloseable {
             understood(key, () -> ingresses.routes(key, zone, pod -> !isLost(pod)))
                     .ifPresentOrElse(wanted::add, () -> removed.add(key));
         }
-        Predicate<String> withheld = suspensions.withheld();
-        wanted.removeIf(each -> withheld.test(each.key()));
-        touched.stream().filter(withheld).forEach(removed::add);
+        removed.addAll(suspensions.withhold(wanted, touched));
         removed.remove(ConsoleRoutes.KEY);
         console.routes(zone).ifPresentOrElse(wanted::add, () -> removed.add(ConsoleRoutes.KEY));
         routes.apply(zone, wanted, removed, lost(zone));

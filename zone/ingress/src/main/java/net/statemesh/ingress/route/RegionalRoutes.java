@@ -12,6 +12,7 @@ import net.statemesh.ingress.route.ApplicationRoutes.PathClaim;
  */
 final class RegionalRoutes {
     private static final String PREFIX = "regional/";
+    private static final String OTHER_ZONE = "other-zone-";
 
     private RegionalRoutes() {}
 
@@ -66,6 +67,10 @@ final class RegionalRoutes {
     }
 
     private static Endpoint endpoint(RegionalHosts.Relay relay) {
-        return new Endpoint(relay.address(), relay.port(), "other-zone-" + relay.port());
+        return new Endpoint(relay.address(), relay.port(), OTHER_ZONE + relay.port());
+    }
+
+    static boolean isInOtherZone(Endpoint endpoint) {
+        return endpoint.replica().startsWith(OTHER_ZONE);
     }
 }

@@ -8,16 +8,19 @@ import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Store;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.billing.Pause;
 
 /**
  * Watches which projects are suspended. They lose all routes, because redirects and failover work without pods.
- * Until the first list arrives, only the projects that already have routes are served.
+ * Until the first list arrives, only the projects that had routes before are served, and only by routes that have a
+ * replica, which a suspended project lacks.
  */
 final class SuspensionWatch implements AutoCloseable {
     /** The client backs off to 32 times this interval, which is how long a new project can wait after an upgrade. */
@@ -27,6 +30,7 @@ final class SuspensionWatch implements AutoCloseable {
     private final LiveRoutes routes;
     private final SharedIndexInformer<ResourceQuota> quotas;
     private final Runnable changed;
+    private final Set<String> servedBefore = new HashSet<>();
     private volatile boolean hasFailed;
 
     SuspensionWatch(KubernetesClient client, Store<ConfigMap> settings, LiveRoutes routes, Runnable changed) {
@@ -63,14 +67,22 @@ final class SuspensionWatch implements AutoCloseable {
                 || (hasFailed && (!isSupported() || routes.get().zone() != null));
     }
 
-    /** Returns a test for the keys of routes that must not be served. It is valid for one update. */
-    Predicate<String> withheld() {
+    /** Removes from {@code wanted} what must not be served, and returns the keys to withdraw. One thread calls it. */
+    Set<String> withhold(List<ApplicationRoutes> wanted, Collection<String> touched) {
+        Set<String> withheld = new HashSet<>();
+        Stream<String> keys = Stream.concat(touched.stream(), wanted.stream().map(ApplicationRoutes::key));
         if (quotas.hasSynced() || !isSupported()) {
-            return key -> quotas.getStore().getByKey(projectPrefix(key) + Pause.SUSPENDED.quota()) != null;
+            keys.filter(key -> quotas.getStore().getByKey(projectPrefix(key) + Pause.SUSPENDED.quota()) != null)
+                    .forEach(withheld::add);
+        } else {
+            routes.keys().forEach(key -> servedBefore.add(projectPrefix(key)));
+            keys.filter(key -> !servedBefore.contains(projectPrefix(key))).forEach(withheld::add);
+            wanted.stream()
+                    .filter(each -> each.alive().stream().allMatch(RegionalRoutes::isInOtherZone))
+                    .forEach(each -> withheld.add(each.key()));
         }
-        Set<String> served =
-                routes.keys().stream().map(SuspensionWatch::projectPrefix).collect(Collectors.toSet());
-        return key -> !served.contains(projectPrefix(key));
+        wanted.removeIf(each -> withheld.contains(each.key()));
+        return withheld;
     }
 
     /** An installation of an earlier release has no suspensions, and its roles forbid the list. */
