@@ -141,10 +141,10 @@ public final class ProjectController implements AutoCloseable {
         return !project.equals(ObjectMetadata.labels(namespace).get(Labels.PROJECT));
     }
 
-    /** The project {@code default} comes with the zone, and its namespace may hold a cluster's other workloads. */
-    private static boolean isNew(Project project) {
+    /** Without control machines, the namespace {@code default} is the administrator's, and may hold other workloads. */
+    private boolean isNew(Project project) {
         String name = project.getMetadata().getName();
-        return !name.equals(SystemNames.DEFAULT_PROJECT)
+        return (!name.equals(SystemNames.DEFAULT_PROJECT) || cache.isDedicatedCluster())
                 && (project.getStatus() == null || project.getStatus().phase() == null);
     }
 
