@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         description = {
             "Kills the agent, containerd and all containers at once, and takes the node's interface down.",
-            "The zone starts the node's replicas elsewhere within seconds."
+            "The zone starts a node's replicas elsewhere within seconds. A control machine has none, and the API can go down with it."
         },
         mixinStandardHelpOptions = true)
 public final class DevNodeKill implements Callable<Integer> {
@@ -29,7 +29,7 @@ public final class DevNodeKill implements Callable<Integer> {
         return target.change(
                 session,
                 VirtualNode::kill,
-                "is powered off: its agent, containerd and containers were killed",
+                "is powered off: all of its processes were killed",
                 "statemesh apps list (its replicas move) · statemesh dev node start NODE");
     }
 }

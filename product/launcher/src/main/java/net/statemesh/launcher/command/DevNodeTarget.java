@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.time.Clock;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.launcher.control.ControlMachine;
+import net.statemesh.launcher.folder.Engine;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.person.Typed;
+import net.statemesh.launcher.power.NamespaceMachine;
 import net.statemesh.launcher.power.NodeState;
 import net.statemesh.launcher.power.VirtualNode;
 import net.statemesh.launcher.up.ZoneLock;
@@ -36,11 +39,12 @@ final class DevNodeTarget {
      * Does it, and says so.
      *
      * @param sentence what is true afterwards
-     * @param next what to do with it
+     * @param next what to do with it, unless it is a control machine
      */
     int change(Session session, Change change, String sentence, String next) throws IOException {
         RootOnly.require(session, command);
         ZoneFolder folder = ZoneChoice.existing(session);
+        boolean isControlMachine = isControlMachine(folder);
         NodeState state;
         try (ZoneLock _ = ZoneLock.take(folder)) {
             state = change.to(VirtualNode.of(folder, name, Clock.systemUTC()));
@@ -51,8 +55,24 @@ final class DevNodeTarget {
             session.console().done(name + " " + sentence);
             session.console().progress("");
             Typed typed = Typed.by(session.environment().variables());
-            session.console().progress("  Next: " + typed.advice(next.replace("NODE", name)));
+            session.console()
+                    .progress("  Next: "
+                            + typed.advice(
+                                    (isControlMachine ? nextForControlMachine(state) : next).replace("NODE", name)));
         }
         return 0;
+    }
+
+    private boolean isControlMachine(ZoneFolder folder) throws IOException {
+        return Engine.of(folder) == Engine.KUBERNETES
+                && ControlMachine.isIn(
+                        new ZoneFolder(NamespaceMachine.named(folder, name).onHost(ControlMachine.FOLDER)));
+    }
+
+    /** It has no replicas, and the commands that need the API may fail without it. */
+    private static String nextForControlMachine(NodeState state) {
+        return state.power() && state.link() == NodeState.Link.UP
+                ? "statemesh status (it shows when the control plane is ready)"
+                : "statemesh status (replicas keep running, but the API and this machine's router can be down) · statemesh dev node start NODE";
     }
 }

@@ -3,6 +3,7 @@ package net.statemesh.launcher.command;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.status.HealthPage;
@@ -38,10 +39,8 @@ final class StatusPage {
                 .stripTrailing());
         status.components().forEach(component -> console.result(row(format, component)));
         console.result("");
-        console.result("nodes ready: "
-                + status.nodes().stream().filter(ZoneStatus.NodeStatus::ready).count()
-                + " of " + status.nodes().size() + " · memory of all processes: " + mebibytes(status.memoryBytes())
-                + certificates(status));
+        console.result("nodes ready: " + readyNodes(status.nodes()) + " · memory of all processes: "
+                + mebibytes(status.memoryBytes()) + certificates(status));
         for (VolumeSummary volume : status.volumes()) {
             console.result("volume " + volume.line() + (volume.trouble().isEmpty() ? "" : "\n  ! " + volume.trouble()));
         }
@@ -50,6 +49,13 @@ final class StatusPage {
         if (!status.checks().isEmpty()) {
             new HealthPage(console).print(status.checks());
         }
+    }
+
+    /** The list is empty if the control plane is down or has no nodes. The problems say which. */
+    static String readyNodes(List<ZoneStatus.NodeStatus> nodes) {
+        return nodes.isEmpty()
+                ? "unknown"
+                : nodes.stream().filter(ZoneStatus.NodeStatus::ready).count() + " of " + nodes.size();
     }
 
     private String row(String format, ComponentStatus component) {
