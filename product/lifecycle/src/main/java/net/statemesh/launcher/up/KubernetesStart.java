@@ -175,6 +175,7 @@ final class KubernetesStart {
                 "--machine=" + control.name(),
                 "--address=" + control.node().address(),
                 "--allow-vulnerable-runtimes",
+                "--no-backups",
                 "--tcp-ports=" + tcpPorts(),
                 "--https-port=" + zone.httpsPort(),
                 "--http-port=" + zone.httpPort()));
