@@ -5,11 +5,14 @@ import java.io.IOException;
 
 /** The commands that set up and use a zone on {@link BareMachines}. Machine 1 is its first control machine. */
 record BareZone(BareMachines machines) {
-    static final String CREATE_WITH_DEFAULTS =
+    private static final String REQUIRED =
             "statemesh zone create --name z --domain example.test --address 192.0.2.1 --dns-port 53"
                     + BareMachines.BINARIES;
+    /** Also works with releases that lack the option. */
+    static final String CREATE_WITH_DEFAULTS =
+            REQUIRED + " $(statemesh zone create --help | grep -o -e --no-backups | uniq)";
     /** The machines have Debian's container runtime. */
-    static final String CREATE = CREATE_WITH_DEFAULTS + " --allow-vulnerable-runtimes";
+    static final String CREATE = REQUIRED + " --no-backups --allow-vulnerable-runtimes";
 
     static final String NODE_JOIN =
             "statemesh node join /srv/$HOSTNAME.invitation --operator-key /srv/$HOSTNAME.key" + BareMachines.BINARIES;

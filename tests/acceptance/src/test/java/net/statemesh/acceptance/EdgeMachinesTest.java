@@ -65,7 +65,7 @@ class EdgeMachinesTest extends ZoneSubjects<EmbeddedZone> {
         String binaries = System.getProperty("statemesh.binaries");
         on(
                         CONTROL,
-                        "statemesh zone create --no-install --dns-port 53 --name %s --domain %s --address %s"
+                        "statemesh zone create --no-backups --no-install --dns-port 53 --name %s --domain %s --address %s"
                                         .formatted(name[0], name[1], address(CONTROL_HOST))
                                 + (binaries == null ? "" : " --binaries " + binaries))
                 .succeeded();

@@ -20,7 +20,7 @@ class GuestNodeTest {
             machines.powerOn(1, "control-1", "first");
             machines.run(
                     1,
-                    "statemesh zone create --name z --domain example.test --address 192.0.2.1 --no-chain --allow-vulnerable-runtimes"
+                    "statemesh zone create --no-backups --name z --domain example.test --address 192.0.2.1 --no-chain --allow-vulnerable-runtimes"
                             + BareMachines.BINARIES);
             machines.run(1, "statemesh zone invite /srv/guest.invitation --name guest");
 

@@ -111,7 +111,7 @@ class RegionMachinesTest {
     }
 
     private static String create(int zone) {
-        return "statemesh zone create --name eu-%1$d --domain example.test --address 192.0.2.%1$d --region europe --key /srv/owner.key --chain http://%2$s --allow-vulnerable-runtimes"
+        return "statemesh zone create --no-backups --name eu-%1$d --domain example.test --address 192.0.2.%1$d --region europe --key /srv/owner.key --chain http://%2$s --allow-vulnerable-runtimes"
                         .formatted(zone, CHAIN)
                 + BareMachines.BINARIES;
     }

@@ -8,13 +8,24 @@ import java.nio.file.Path;
 import java.time.Clock;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.machine.FileTree;
+import net.statemesh.volumes.RecoveryKeys;
 import net.statemesh.volumes.cluster.ControlMembership;
 
-/** Calls {@link ControlMembership#replaceAuthority} from a control machine. */
+/** Creates and replaces the keys of the storage services from a control machine. */
 public final class StorageRotation {
     private StorageRotation() {}
 
-    public static void run(ControlMachine machine, KubernetesClient administrator) throws IOException {
+    /** The first backup needs it, and the volume controller may not have created it yet. */
+    public static void ensureRecoveryKey(KubernetesClient administrator) {
+        new RecoveryKeys(administrator, Clock.systemUTC()).ensure();
+    }
+
+    /** Afterwards, the old keys and earlier backups cannot open the keys of new volumes. */
+    public static void replaceRecoveryKey(KubernetesClient administrator) {
+        new RecoveryKeys(administrator, Clock.systemUTC()).rotate();
+    }
+
+    public static void replaceAuthority(ControlMachine machine, KubernetesClient administrator) throws IOException {
         Path keys = Files.createTempDirectory(machine.home(StorageProgram.CONTROL_NAME), "authority");
         try {
             ControlMembership.replaceAuthority(administrator, keys, Clock.systemUTC());

@@ -79,6 +79,13 @@ public record KeyRotation(
         return JsonFile.read(file(folder), KeyRotation.class);
     }
 
+    /** Returns whether the machine's latest rotation has begun to refuse the old keys. */
+    public static boolean isRetiringIn(ZoneFolder folder) throws IOException {
+        return in(folder)
+                .filter(rotation -> !rotation.phase.isBefore(RotationPhase.RETIRING))
+                .isPresent();
+    }
+
     public static Optional<KeyRotation> unfinishedIn(ZoneFolder folder) throws IOException {
         return in(folder).filter(rotation -> rotation.phase != RotationPhase.FINISHED);
     }

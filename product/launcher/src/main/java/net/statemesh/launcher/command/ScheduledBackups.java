@@ -26,12 +26,8 @@ import net.statemesh.machine.Json;
 /** The forms of {@code zone backup} that use the zone's schedule. */
 record ScheduledBackups(Session session, OutputOption output, ControlMachine machine, BackupSchedule schedule) {
     void set(String cron, BackupSchedule.Settings settings) throws IOException {
-        if (!settings.access().sessionToken().isEmpty()) {
-            throw new StateMeshException(
-                    ZoneBackupErrors.BUCKET,
-                    "AWS_SESSION_TOKEN is set, so the access key will expire.",
-                    "use a permanent access key for scheduled backups");
-        }
+        BackupSchedule.Plan plan =
+                new BackupSchedule.Plan(cron, settings).checked(schedule.clock().instant());
         if (schedule.settings()
                 .filter(earlier ->
                         !earlier.access().passphrase().equals(settings.access().passphrase()))
@@ -40,7 +36,7 @@ record ScheduledBackups(Session session, OutputOption output, ControlMachine mac
                     .progress(
                             "warning: the passphrase differs from the previous one, which the existing backups still need.");
         }
-        schedule.set(cron, settings);
+        schedule.set(plan);
         show();
         session.console()
                 .progress(

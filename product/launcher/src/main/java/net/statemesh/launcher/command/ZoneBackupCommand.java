@@ -49,8 +49,6 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 public final class ZoneBackupCommand implements Callable<Integer> {
-    private static final int DEFAULT_KEEP = 14;
-
     private final Session session;
 
     @Spec
@@ -72,7 +70,7 @@ public final class ZoneBackupCommand implements Callable<Integer> {
             names = "--keep",
             paramLabel = "N",
             description = "Number of verified backups that the schedule keeps (default: its current number, or "
-                    + DEFAULT_KEEP + ").")
+                    + BackupSchedule.DEFAULT_KEEP + ").")
     private @Nullable Integer keep;
 
     @Option(names = "--status", description = "Show the schedule, and fail if its last backup failed or is overdue.")
@@ -155,9 +153,7 @@ public final class ZoneBackupCommand implements Callable<Integer> {
             Path file = Path.of(location);
             print(Summary.of(
                     file, ControlMachine.isIn(folder) ? ofControlMachine(folder, file) : ofLocalZone(folder, file)));
-            session.console()
-                    .progress(
-                            "Keep the file and its passphrase on another machine. Back up again after you create a volume.");
+            session.console().progress("Keep the file and its passphrase on another machine.");
         }
         return 0;
     }
@@ -187,14 +183,14 @@ public final class ZoneBackupCommand implements Callable<Integer> {
             ScheduledBackups backups = new ScheduledBackups(
                     session, output, machine, new BackupSchedule(administrator, Clock.systemUTC()));
             if (schedule != null) {
-                String url = ZoneBucketOptions.url(session, location);
+                String url = ZoneBucketOptions.url(session.environment(), location);
                 // New credentials must not shorten the history.
                 int kept = keep != null
                         ? keep
                         : backups.schedule()
                                 .settings()
                                 .map(BackupSchedule.Settings::keep)
-                                .orElse(DEFAULT_KEEP);
+                                .orElse(BackupSchedule.DEFAULT_KEEP);
                 backups.set(schedule, new BackupSchedule.Settings(url, kept, !withoutImages, access(url)));
             } else if (turnsOff) {
                 backups.remove();
@@ -214,7 +210,7 @@ public final class ZoneBackupCommand implements Callable<Integer> {
     }
 
     private void upload(ControlMachine machine) throws IOException {
-        String url = ZoneBucketOptions.url(session, location);
+        String url = ZoneBucketOptions.url(session.environment(), location);
         BackupAccess access = access(url);
         try (BackupBucket target = new BackupBucket(url, access);
                 Closeable _ = ControlLock.take(machine.folder())) {
@@ -225,7 +221,7 @@ public final class ZoneBackupCommand implements Callable<Integer> {
     }
 
     private BackupAccess access(String url) {
-        return bucket.access(session, url, passphrase.chosen(session.environment()));
+        return bucket.access(session.environment(), url, passphrase.chosen(session.environment()));
     }
 
     private void print(Summary summary) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.BackupAccess;
-import net.statemesh.cli.Session;
+import net.statemesh.cli.Environment;
 import net.statemesh.cli.volumes.BucketOptions;
 import net.statemesh.launcher.backup.ZoneBackupErrors;
 import picocli.CommandLine.Mixin;
@@ -24,16 +24,16 @@ final class ZoneBucketOptions {
         return location.contains("://");
     }
 
-    static String url(Session session, String location) {
-        return BucketOptions.url("the URL", location, session.environment().variables());
+    static String url(Environment environment, String location) {
+        return BucketOptions.url("the URL", location, environment.variables());
     }
 
     boolean isGiven() {
         return bucket.isGiven();
     }
 
-    BackupAccess access(Session session, String url, String passphrase) {
-        Map<String, String> variables = new HashMap<>(session.environment().variables());
+    BackupAccess access(Environment environment, String url, String passphrase) {
+        Map<String, String> variables = environment.variables();
         for (String name : List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")) {
             if (BucketOptions.value(variables, name).isEmpty()) {
                 throw new StateMeshException(
@@ -42,8 +42,24 @@ final class ZoneBucketOptions {
                         "export AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in a root shell, because sudo does not pass them on");
             }
         }
+        return changed(environment, url, new BackupAccess("us-east-1", "", "", ""), passphrase);
+    }
+
+    /** Returns the stored access with the passphrase, and with what the options and the environment override. */
+    BackupAccess changed(Environment environment, String url, BackupAccess stored, String passphrase) {
+        Map<String, String> variables = new HashMap<>(environment.variables());
         // The passphrase of volume backups must never protect a zone backup.
         variables.remove("STATEMESH_BACKUP_PASSPHRASE");
-        return bucket.access(url, variables, Optional.of(new BackupAccess("us-east-1", "", "", passphrase)));
+        return bucket.access(
+                url,
+                variables,
+                Optional.of(new BackupAccess(
+                        stored.region(),
+                        stored.accessKey(),
+                        stored.secretKey(),
+                        passphrase,
+                        stored.sessionToken(),
+                        stored.caBundle(),
+                        stored.virtualHosted())));
     }
 }

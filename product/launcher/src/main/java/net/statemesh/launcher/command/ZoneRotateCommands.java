@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import net.statemesh.api.error.StateMeshException;
@@ -20,6 +21,7 @@ import net.statemesh.cli.output.Table;
 import net.statemesh.cluster.ClusterErrors;
 import net.statemesh.cluster.kubernetes.KubernetesServers;
 import net.statemesh.launcher.backup.BackupSchedule;
+import net.statemesh.launcher.backup.ZoneBackupErrors;
 import net.statemesh.launcher.control.ControlMachine;
 import net.statemesh.launcher.control.ControlProgress;
 import net.statemesh.launcher.control.KeyRotation;
@@ -131,6 +133,9 @@ public final class ZoneRotateCommands {
 
     static final class Finish extends Phases {
         @Mixin
+        private final BackupTargetOptions backups = new BackupTargetOptions();
+
+        @Mixin
         private final Confirmation confirmation = new Confirmation();
 
         Finish(Session session) {
@@ -139,20 +144,38 @@ public final class ZoneRotateCommands {
 
         @Override
         void run(ControlMachine machine, KubernetesClient client) throws IOException {
-            if (!confirmation.given(
-                    session, "Refuse all credentials from before the rotation, and remove the backup schedule?")) {
+            if (!confirmation.given(session, "Refuse all credentials from before the rotation?")) {
                 return;
             }
-            rotation(machine, client).finish(without, new BackupSchedule(client, Clock.systemUTC())::remove);
+            BackupSchedule schedule = new BackupSchedule(client, Clock.systemUTC());
+            Optional<BackupSchedule.Plan> present = schedule.plan();
+            Optional<BackupSchedule.Plan> next = backups.plan(session.environment(), present);
+            // An interrupted command may have stored the new passphrase already.
+            boolean resumes = KeyRotation.isRetiringIn(machine.folder());
+            if (!resumes && present.isPresent() && passphrase(present).equals(passphrase(next))) {
+                throw new StateMeshException(
+                        ZoneBackupErrors.BAD_PASSPHRASE,
+                        "the passphrase is that of the present backups, which the old keys can read.",
+                        "choose a new one, and keep the old one for the earlier backups");
+            }
+            rotation(machine, client).finish(without, () -> {
+                StorageRotation.replaceRecoveryKey(client);
+                next.ifPresent(schedule::set);
+            });
             session.console().result("""
-                    The zone refuses the old keys.
-                      Earlier backups have only those keys. Take a backup now, and schedule backups with a new folder and passphrase.
-                      The storage CA is replaced separately: statemesh zone rotate storage""");
+                    The zone refuses the old keys. Earlier backups have only those.
+                      %s
+                      The storage CA is replaced separately: statemesh zone rotate storage""".formatted(next.map(BackupTargetOptions::describe)
+                    .orElse("Take a backup now: statemesh zone backup FILE")));
             if (!without.isEmpty()) {
                 session.console()
                         .progress("Copy " + machine.folder().certificate(ZonePki.ZONE_CA) + " to "
                                 + String.join(", ", without) + ", and run there: statemesh node trust FILE");
             }
+        }
+
+        private static Optional<String> passphrase(Optional<BackupSchedule.Plan> plan) {
+            return plan.map(each -> each.settings().access().passphrase());
         }
     }
 
@@ -230,7 +253,7 @@ public final class ZoneRotateCommands {
             if (confirmation.given(session, "Pause all volumes while every storage service restarts?")) {
                 ControlOptions.plane(session)
                         .progress()
-                        .retry(KubernetesServers.API_SERVER, () -> StorageRotation.run(machine, client));
+                        .retry(KubernetesServers.API_SERVER, () -> StorageRotation.replaceAuthority(machine, client));
                 session.console()
                         .result("The storage services restart with a new CA. Follow them with: statemesh status");
             }

@@ -33,6 +33,7 @@ public record BackupSchedule(KubernetesClient administrator, Clock clock) {
     private static final String SECRET = "statemesh-zone-backup";
     private static final String KEY = "settings";
     private static final int MAX_KEPT = 1000;
+    public static final int DEFAULT_KEEP = 14;
 
     /** The content of the Secret. {@code keep} counts verified backups. */
     public record Settings(String url, int keep, boolean images, BackupAccess access) {
@@ -44,12 +45,34 @@ public record BackupSchedule(KubernetesClient administrator, Clock clock) {
         }
     }
 
-    /** Changes nothing unless the schedule is valid and the bucket accepts the credentials. */
-    public void set(String schedule, Settings settings) {
-        Instant _ = BackupStatus.next(schedule, clock.instant());
-        try (BackupBucket bucket = new BackupBucket(settings.url(), settings.access())) {
-            bucket.check();
+    /** A cron schedule and its settings. */
+    public record Plan(String cron, Settings settings) {
+        /** Throws unless the schedule is valid and the bucket accepts the credentials. */
+        public Plan checked(Instant now) {
+            if (!settings.access().sessionToken().isEmpty()) {
+                throw new StateMeshException(
+                        ZoneBackupErrors.BUCKET,
+                        "AWS_SESSION_TOKEN is set, so the access key will expire.",
+                        "use a permanent access key for scheduled backups");
+            }
+            Instant _ = BackupStatus.next(cron, now);
+            try (BackupBucket bucket = new BackupBucket(settings.url(), settings.access())) {
+                bucket.check();
+            }
+            return this;
         }
+    }
+
+    /** Returns empty if the zone has no schedule. */
+    public Optional<Plan> plan() throws IOException {
+        return settings()
+                .flatMap(settings ->
+                        BackupStatus.read(administrator).map(status -> new Plan(status.text("schedule"), settings)));
+    }
+
+    /** Stores a plan that the caller has {@linkplain Plan#checked checked}. Its first backup is due at once. */
+    public void set(Plan plan) {
+        Settings settings = plan.settings();
         administrator
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -60,7 +83,7 @@ public record BackupSchedule(KubernetesClient administrator, Clock clock) {
                         .build())
                 .forceConflicts()
                 .serverSideApply();
-        BackupStatus.schedule(administrator, schedule, settings.url(), clock.instant());
+        BackupStatus.schedule(administrator, plan.cron(), settings.url(), clock.instant());
     }
 
     public void remove() {

@@ -48,8 +48,9 @@ class NetworkTest {
         Files.copy(setup.zone().folder().resolve("account.key"), files.resolve("owner.key"));
         setup.admin().ok("chain", "keys", "new", files.resolve("poor.key").toString(), "--unencrypted");
         String before = registryAndOwner();
-        String create = "cd /etc/statemesh; statemesh zone create --domain example.test --machine control-2 --address "
-                + address;
+        String create =
+                "cd /etc/statemesh; statemesh zone create --no-backups --domain example.test --machine control-2 --address "
+                        + address;
 
         assertRefused(
                 create + " --name new --network wrong.json --key owner.key",
