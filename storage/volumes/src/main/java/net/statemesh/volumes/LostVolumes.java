@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
@@ -77,7 +78,7 @@ final class LostVolumes {
         objects.volumes().forEach(volume -> known.put(volume.getMetadata().getName(), volume));
         List<VolumeState> lost = Stream.concat(
                         zone.volumes().stream().filter(state -> !objects.hasKey(state)),
-                        rememberedOnly(zone, known.keySet()))
+                        rememberedOnly(zone, known.keySet(), objects::standings))
                 .filter(state -> !state.sealedKey().isEmpty() && neverHadKey(known.get(state.id())))
                 .toList();
         Set<String> ids = lost.stream().map(VolumeState::id).collect(Collectors.toSet());
@@ -103,7 +104,8 @@ final class LostVolumes {
     }
 
     /** Returns the entries of a lost catalog on which their nodes agree, for volumes that the API does not know. */
-    private Stream<VolumeState> rememberedOnly(View zone, Set<String> known) {
+    static Stream<VolumeState> rememberedOnly(
+            View zone, Set<String> known, Supplier<Map<String, Question.Standing>> standings) {
         Map<String, Map<String, VolumeState>> remembered = new HashMap<>();
         zone.reports()
                 .forEach((node, report) -> report.unrecovered().values().stream()
@@ -112,7 +114,7 @@ final class LostVolumes {
                         .forEach(entry -> remembered
                                 .computeIfAbsent(entry.id(), _ -> new HashMap<>())
                                 .put(node, entry)));
-        Map<String, Question.Standing> nodes = remembered.isEmpty() ? Map.of() : objects.standings();
+        Map<String, Question.Standing> nodes = remembered.isEmpty() ? Map.of() : standings.get();
         return remembered.values().stream()
                 .flatMap(byNode ->
                         Recovery.of(

@@ -8,12 +8,21 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.block.catalog.Catalog;
+import net.statemesh.block.catalog.Command;
+import net.statemesh.block.catalog.VolumeState;
+import net.statemesh.storage.catalog.NodeReport;
+import net.statemesh.storage.catalog.View;
 import net.statemesh.storage.cluster.LoopbackZone;
 import net.statemesh.storage.head.AttachedVolume;
 import net.statemesh.volumes.backup.Bucket;
@@ -80,6 +89,28 @@ class LostVolumesTest extends VolumeFixture {
         try (AttachedVolume volume = attach(id)) {
             assertThat(LoopbackZone.read(volume, 0, content.length)).isEqualTo(content);
         }
+    }
+
+    @Test
+    void entryOfALostCatalogNeedsAMajorityOfItsNodes() {
+        Catalog lost = new Catalog(List.of());
+        lost.apply(new Command.Create("v", MIB, 3, false, "check", false, "sealed"), 1);
+        VolumeState entry = lost.apply(new Command.Place("v", 1, List.of("a", "b", "c"), List.of()), 1)
+                .orElseThrow();
+
+        assertThat(remembered(entry, Set.of(), "a", "b"))
+                .extracting(VolumeState::sealedKey)
+                .containsExactly("sealed");
+        assertThat(remembered(entry, Set.of(), "a", "stranger")).isEmpty();
+        assertThat(remembered(entry, Set.of("v"), "a", "b")).isEmpty();
+    }
+
+    private static Stream<VolumeState> remembered(VolumeState entry, Set<String> known, String... nodes) {
+        NodeReport report = new NodeReport(
+                "", 0, 0, Map.of(), Set.of(), Map.of(), Map.of(), false, Map.of(), Map.of(entry.id(), entry), Map.of());
+        Map<String, NodeReport> reports = Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> report));
+        return LostVolumes.rememberedOnly(
+                new View(1, List.of(), Map.of(), List.of(), List.of(), reports), known, Map::of);
     }
 
     private List<Secret> secrets() {
