@@ -131,6 +131,17 @@ public final class CostEstimate {
         return cap.map(prices -> prices.hourlyMicros(reservation(spec))).orElse(null);
     }
 
+    /** The highest hourly cost of the parts at their present size, or null in a zone without billing. */
+    public @Nullable Long hourlyMicros(List<StorePart> parts) {
+        return cap.map(_ -> total(parts.stream().map(StorePart::spec).toList(), Autoscaling::maxReplicas))
+                .orElse(null);
+    }
+
+    public Optional<String> line(StorePart part) {
+        return cap.map(prices -> "Cost of the " + part.description() + ": "
+                + Amounts.format(prices.hourlyMicros(reservation(part.spec()))) + " per hour.");
+    }
+
     public Optional<String> line(ApplicationSpec spec) {
         return cap.map(prices -> "Cost: at most " + Amounts.format(prices.hourlyMicros(reservation(spec)))
                 + " per hour, plus $" + prices.dollars(Meter.EGRESS) + " per GiB sent to clients." + limitHint(spec));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.bucket;
 
+import net.statemesh.api.price.ServiceSizes;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,6 @@ public final class ServerBlueprint {
             "/opt/statemesh/lib/*",
             "net.statemesh.objects.Main");
 
-    private static final ComputeResources RESOURCES = new ComputeResources(
-            new ComputeResources.Amounts(new Quantity("50m"), new Quantity("192Mi")),
-            new ComputeResources.Amounts(null, new Quantity("512Mi")));
-
     /** The largest upload of S3, with space for the framing of a signed stream. */
     private static final long MAX_BODY_BYTES = VolumeGrowth.MAX_WRITE_BYTES + (256L << 20);
 
@@ -98,7 +95,7 @@ public final class ServerBlueprint {
                         EnvVariable.of("OBJECTS_DATA", DATA),
                         EnvVariable.of("OBJECTS_TOKEN_FILE", TOKEN_FILE),
                         EnvVariable.of("OBJECTS_TLS_FILE", TLS_FILE)))
-                .withResources(RESOURCES)
+                .withResources(ServiceSizes.OBJECT_SERVER)
                 .withPorts(List.of(PortSpec.tcp(ObjectServerNames.PORT)))
                 .withProbes(ProbeSpec.tcp(ObjectServerNames.PORT, 1), null, null);
         return ApplicationSpec.of(container)

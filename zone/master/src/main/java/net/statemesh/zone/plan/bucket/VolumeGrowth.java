@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.bucket;
 
+import net.statemesh.api.price.ServiceSizes;
 import java.util.List;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.bucket.BucketSpec;
@@ -8,7 +9,7 @@ import net.statemesh.api.volume.VolumeNames;
 
 /** Decides the size of an object server's volume. It grows before it is full, because a resize takes time. */
 public final class VolumeGrowth {
-    public static final long INITIAL_BYTES = 1L << 30;
+    public static final long INITIAL_BYTES = ServiceSizes.OBJECT_VOLUME_BYTES;
 
     /** Sizes are multiples of this. */
     public static final long STEP_BYTES = 256L << 20;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.files;
 
+import net.statemesh.api.price.ServiceSizes;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,10 +25,6 @@ import net.statemesh.api.files.ServicePod;
  * zone.
  */
 final class ServiceBlueprint {
-    private static final ComputeResources RESOURCES = new ComputeResources(
-            new ComputeResources.Amounts(new Quantity("50m"), new Quantity("256Mi")),
-            new ComputeResources.Amounts(null, new Quantity("1Gi")));
-
     private ServiceBlueprint() {}
 
     /** @param secretVersion of the mount Secret, so that new keys restart the service */
@@ -40,7 +37,7 @@ final class ServiceBlueprint {
                 FileSystemNames.mountSecret(fileSystem.getMetadata().getName()), FileSystemNames.ACCESS);
         ApplicationSpecBuilder application = ApplicationSpec.of(ContainerSpec.of(ServicePod.CONTAINER, image)
                         .withCommand(ServicePod.command(arguments), List.of())
-                        .withResources(RESOURCES)
+                        .withResources(ServiceSizes.METADATA_SERVICE)
                         .withPorts(List.of(PortSpec.tcp(ServicePod.PORT)))
                         .withProbes(ProbeSpec.tcp(ServicePod.PORT, 1), null, null))
                 .secrets(List.of(new Mounts.Secret(ServicePod.ACCESS, access, "0444")))
